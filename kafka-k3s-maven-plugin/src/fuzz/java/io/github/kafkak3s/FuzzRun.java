@@ -50,8 +50,8 @@ public final class FuzzRun {
   /**
    * Starts a watchdog for the calling thread, with the default timeout.
    *
-   * @param name the name of the fuzz target; failing inputs are saved in {@code
-   * target/fuzz/<name>-failed}
+   * @param name the name of the fuzz target; failing inputs are saved in
+   *     {@code target/fuzz/<name>-failed}
    */
   public FuzzRun(String name, Step trial, InputWriter files) {
     this(name, DEFAULT_TIMEOUT, trial, files);
@@ -81,16 +81,16 @@ public final class FuzzRun {
     cpuNanos += threads.getCurrentThreadCpuTime() - before;
     inputs++;
     if (inputs % PROGRESS_INTERVAL == 0) {
-      progress();
+      printProgress();
     }
   }
 
   /** Prints the final input count and timings. */
   public void end() {
-    progress();
+    printProgress();
   }
 
-  private void progress() {
+  private void printProgress() {
     long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - began).toSeconds());
     System.err.println(name + ": " + inputs + " inputs in " + seconds + " s, "
         + inputs / seconds + " a second, "

@@ -27,7 +27,7 @@ public final class CaseFiles {
   }
 
   /** Returns the directory of a group of cases. */
-  public static Path group(String name) {
+  public static Path groupDirectory(String name) {
     return RESOURCES.resolve(name).toAbsolutePath();
   }
 
@@ -38,13 +38,13 @@ public final class CaseFiles {
 
   /** Returns the case directories of a group, sorted. */
   public static List<Path> cases(String group) throws IOException {
-    try (Stream<Path> entries = Files.list(group(group))) {
+    try (Stream<Path> entries = Files.list(groupDirectory(group))) {
       return entries.filter(Files::isDirectory).sorted().toList();
     }
   }
 
   /** Reads all files in a directory tree, keyed by relative path with {@code /} separators. */
-  public static SortedMap<String, String> texts(Path directory) throws IOException {
+  public static SortedMap<String, String> readFiles(Path directory) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> files = Files.walk(directory)) {
@@ -59,7 +59,7 @@ public final class CaseFiles {
 
   /** Replaces the contents of a directory with the given files. */
   public static void replace(Path directory, Map<String, String> texts) throws IOException {
-    for (String stale : texts(directory).keySet()) {
+    for (String stale : readFiles(directory).keySet()) {
       if (!texts.containsKey(stale)) {
         Files.delete(directory.resolve(stale));
       }

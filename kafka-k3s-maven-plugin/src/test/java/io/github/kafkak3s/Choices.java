@@ -19,7 +19,7 @@ public final class Choices {
    * Returns a number from 0 to {@code bound - 1}. Consumes one byte, or two if the bound exceeds
    * 256.
    */
-  public int below(int bound) {
+  public int nextIntBelow(int bound) {
     int number = next();
     if (bound > 256) {
       number = number << 8 | next();
@@ -29,7 +29,7 @@ public final class Choices {
 
   /** Picks an item from a non-empty list of at most 65,536 items. */
   public <T> T of(List<T> list) {
-    return list.get(below(list.size()));
+    return list.get(nextIntBelow(list.size()));
   }
 
   private int next() {

@@ -90,7 +90,8 @@ class DocumentationLinksTest {
 
   private static List<String> brokenLinks(Path page) throws IOException {
     List<String> broken = new ArrayList<>();
-    Matcher link = RELATIVE_LINK.matcher(INLINE_CODE.matcher(prose(page)).replaceAll(""));
+    Matcher link =
+        RELATIVE_LINK.matcher(INLINE_CODE.matcher(readWithoutCodeBlocks(page)).replaceAll(""));
     while (link.find()) {
       Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
       String anchor = link.group(2);
@@ -127,7 +128,7 @@ class DocumentationLinksTest {
 
   /** Returns the anchors that GitHub generates for a page, and the page's explicit anchors. */
   private static Set<String> anchors(Path page) throws IOException {
-    String text = prose(page);
+    String text = readWithoutCodeBlocks(page);
     Set<String> anchors = new HashSet<>();
     Matcher heading = HEADING.matcher(text);
     while (heading.find()) {
@@ -145,7 +146,7 @@ class DocumentationLinksTest {
     return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w\\s-]", "").replaceAll("\\s", "-");
   }
 
-  private static String prose(Path page) throws IOException {
+  private static String readWithoutCodeBlocks(Path page) throws IOException {
     return CODE_BLOCK.matcher(read(page)).replaceAll("");
   }
 

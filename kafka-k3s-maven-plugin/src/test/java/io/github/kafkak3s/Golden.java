@@ -30,7 +30,7 @@ public final class Golden {
     }
     String expected = Files.exists(file) ? Files.readString(file).replace("\r\n", "\n") : "";
     failIfDifferent(
-        difference(CaseFiles.repository().relativize(file.toAbsolutePath()), expected, text));
+        unifiedDiff(CaseFiles.repository().relativize(file.toAbsolutePath()), expected, text));
   }
 
   /**
@@ -41,17 +41,17 @@ public final class Golden {
     if (CaseFiles.UPDATE) {
       CaseFiles.replace(directory, texts);
     }
-    Map<String, String> expected = CaseFiles.texts(directory);
+    Map<String, String> expected = CaseFiles.readFiles(directory);
     StringBuilder difference = new StringBuilder();
     expected.forEach((name, text) ->
-        difference.append(difference(Path.of(name), text, texts.getOrDefault(name, ""))));
+        difference.append(unifiedDiff(Path.of(name), text, texts.getOrDefault(name, ""))));
     texts.forEach((name, text) ->
-        difference.append(expected.containsKey(name) ? "" : difference(Path.of(name), "", text)));
+        difference.append(expected.containsKey(name) ? "" : unifiedDiff(Path.of(name), "", text)));
     failIfDifferent(difference.toString());
   }
 
   /** Compacts JSON by putting each innermost object on a single line. */
-  public static String json(String text) {
+  public static String compactJson(String text) {
     return Pattern.compile("\\{\n[^{}]*}")
         .matcher(text)
         .replaceAll(object -> Matcher.quoteReplacement(object.group().replaceAll("\n *", " ")));
@@ -69,8 +69,8 @@ public final class Golden {
     }
   }
 
-  private static String difference(Path name, String expected, String found) {
-    return LineDiff.unified(name.toString(), expected.getBytes(UTF_8), "found", found).stream()
+  private static String unifiedDiff(Path name, String expected, String found) {
+    return LineDiff.unifiedDiff(name.toString(), expected.getBytes(UTF_8), "found", found).stream()
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

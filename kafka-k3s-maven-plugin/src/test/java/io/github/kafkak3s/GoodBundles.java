@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * and others such as {@code script.patch} are stored as a {@link LinePatch} against it.
  */
 public final class GoodBundles {
-  private static final Path GROUP = CaseFiles.group("lint/bases");
+  private static final Path GROUP = CaseFiles.groupDirectory("lint/bases");
   private static final String PATCH = ".patch";
 
   private GoodBundles() {}
@@ -31,10 +31,10 @@ public final class GoodBundles {
   }
 
   /** Returns the files of a bundle, keyed by name. */
-  public static SortedMap<String, String> texts(String name) throws IOException {
+  public static SortedMap<String, String> readFiles(String name) throws IOException {
     Path patch = GROUP.resolve(name + PATCH);
     return Files.exists(patch)
-        ? LinePatch.apply(texts("environment"), Files.readString(patch))
-        : CaseFiles.texts(GROUP.resolve(name));
+        ? LinePatch.apply(readFiles("environment"), Files.readString(patch))
+        : CaseFiles.readFiles(GROUP.resolve(name));
   }
 }

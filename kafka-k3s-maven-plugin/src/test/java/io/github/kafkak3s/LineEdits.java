@@ -84,7 +84,7 @@ public final class LineEdits {
         boolean isSet = edit.startsWith("=");
         String wanted = isSet ? key(line) + REST : withoutExpectation(line);
         int from = at;
-        while (at < old.size() && !isLike(old.get(at), wanted)) {
+        while (at < old.size() && !matchesLine(old.get(at), wanted)) {
           at++;
         }
         if (at == old.size()) {
@@ -110,7 +110,7 @@ public final class LineEdits {
     return at < 0 ? line : line.substring(0, at).stripTrailing();
   }
 
-  private static boolean isLike(String line, String wanted) {
+  private static boolean matchesLine(String line, String wanted) {
     return wanted.endsWith(REST)
         ? line.startsWith(wanted.substring(0, wanted.length() - 1))
         : line.equals(wanted);
@@ -154,7 +154,7 @@ public final class LineEdits {
 
   private void emit(int from, int to, List<String> come) {
     int set = 0;
-    while (from + set < to && set < come.size() && isSet(from + set, come.get(set))) {
+    while (from + set < to && set < come.size() && isReplacementByKey(from + set, come.get(set))) {
       edits.add("=" + come.get(set));
       nextOldLine = from + ++set;
     }
@@ -173,7 +173,7 @@ public final class LineEdits {
   }
 
   /** Returns whether a line can be written as a replacement of the next line with the same key. */
-  private boolean isSet(int at, String line) {
+  private boolean isReplacementByKey(int at, String line) {
     String key = key(line);
     return !key.isEmpty()
         && IntStream.range(nextOldLine, old.size())

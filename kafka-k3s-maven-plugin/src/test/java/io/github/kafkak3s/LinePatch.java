@@ -33,7 +33,7 @@ public final class LinePatch {
     known.putAll(old);
     now.forEach((name, text) -> {
       if (!text.equals(old.get(name))) {
-        patch.append(FILE).append(name).append(nearest(name, text, known));
+        patch.append(FILE).append(name).append(diffAgainstMostSimilarFile(name, text, known));
       }
       known.put(name, text);
     });
@@ -43,7 +43,8 @@ public final class LinePatch {
     return patch.toString();
   }
 
-  private static String nearest(String name, String text, SortedMap<String, String> known) {
+  private static String diffAgainstMostSimilarFile(
+      String name, String text, SortedMap<String, String> known) {
     List<String> fewest = LineEdits.of("", text);
     String like = LIKE + "nothing";
     for (Map.Entry<String, String> other : known.entrySet()) {

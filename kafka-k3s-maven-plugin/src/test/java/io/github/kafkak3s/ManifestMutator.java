@@ -45,29 +45,29 @@ public final class ManifestMutator {
   }
 
   /** Returns the text with one or more mutations. */
-  public String mutated(String text, Choices choices) {
-    int way = choices.below(8);
+  public String mutate(String text, Choices choices) {
+    int way = choices.nextIntBelow(8);
     if (way < 2) {
-      return texts.mutated(text, choices);
+      return texts.mutate(text, choices);
     }
     Tree documents = Tree.parse(text);
     trees.mutate(documents, choices);
     return switch (way) {
-      case 2 -> documents.forJson().json();
-      case 3 -> texts.mutated(documents.blocks(), choices);
-      case 4 -> commented(documents.blocks(), choices);
-      default -> documents.blocks();
+      case 2 -> documents.forJson().toJson();
+      case 3 -> texts.mutate(documents.toBlockYaml(), choices);
+      case 4 -> insertSuppressionComments(documents.toBlockYaml(), choices);
+      default -> documents.toBlockYaml();
     };
   }
 
   /** Inserts suppression comments at line ends and between lines. */
-  private String commented(String text, Choices choices) {
+  private String insertSuppressionComments(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
-    int count = 1 + choices.below(4);
+    int count = 1 + choices.nextIntBelow(4);
     for (int i = 0; i < count && !lines.isEmpty(); i++) {
-      int at = choices.below(lines.size());
+      int at = choices.nextIntBelow(lines.size());
       String comment = "# kafka-k3s:ignore " + choices.of(comments);
-      if (choices.below(2) == 0) {
+      if (choices.nextIntBelow(2) == 0) {
         lines.set(at, lines.get(at) + " " + comment);
       } else {
         lines.add(at, comment);

@@ -30,9 +30,9 @@ public final class TextMutator {
   }
 
   /** Returns the text with one or more mutations. */
-  public String mutated(String text, Choices choices) {
+  public String mutate(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
-    int edits = 1 + choices.below(MAX_EDITS);
+    int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits && !lines.isEmpty(); i++) {
       edit(lines, choices);
     }
@@ -40,21 +40,21 @@ public final class TextMutator {
   }
 
   private void edit(List<String> lines, Choices choices) {
-    int at = choices.below(lines.size());
+    int at = choices.nextIntBelow(lines.size());
     String line = lines.get(at);
-    switch (choices.below(11)) {
+    switch (choices.nextIntBelow(11)) {
       case 0, 1, 2 -> lines.set(at, key(line) + " " + choices.of(words));
       case 3 -> lines.set(at, key(line) + value(choices.of(lines)));
-      case 4 -> block(lines, at).clear();
-      case 5 -> insert(lines, at, List.copyOf(block(lines, at)));
+      case 4 -> indentedBlockAt(lines, at).clear();
+      case 5 -> insert(lines, at, List.copyOf(indentedBlockAt(lines, at)));
       case 6 -> {
-        List<String> block = List.copyOf(block(lines, at));
-        block(lines, at).clear();
-        insert(lines, choices.below(lines.size() + 1), block);
+        List<String> block = List.copyOf(indentedBlockAt(lines, at));
+        indentedBlockAt(lines, at).clear();
+        insert(lines, choices.nextIntBelow(lines.size() + 1), block);
       }
       case 7 -> {
         List<String> donor = choices.of(donors);
-        insert(lines, at, block(donor, choices.below(donor.size())));
+        insert(lines, at, indentedBlockAt(donor, choices.nextIntBelow(donor.size())));
       }
       case 8 -> {
         String deeper = "\n" + " ".repeat(indentation(line) + 2);
@@ -62,13 +62,13 @@ public final class TextMutator {
         lines.set(at, key(line) + value);
         // Split the result so that each list element is a single line again.
         List<String> parts = lines.get(at).lines().toList();
-        block(lines, at).clear();
+        indentedBlockAt(lines, at).clear();
         lines.addAll(at, parts);
       }
       case 9 -> lines.set(at, value(key(line)) + key(choices.of(choices.of(donors))) + value(line));
       default -> {
-        int from = choices.below(line.length() + 1);
-        int to = Math.min(line.length(), from + choices.below(8));
+        int from = choices.nextIntBelow(line.length() + 1);
+        int to = Math.min(line.length(), from + choices.nextIntBelow(8));
         lines.set(at, line.substring(0, from) + choices.of(words) + line.substring(to));
       }
     }
@@ -89,7 +89,7 @@ public final class TextMutator {
     lines.addAll(at, moved);
   }
 
-  private static List<String> block(List<String> lines, int at) {
+  private static List<String> indentedBlockAt(List<String> lines, int at) {
     int end = at + 1;
     int indentation = indentation(lines.get(at));
     while (end < lines.size() && indentation(lines.get(end)) > indentation) {

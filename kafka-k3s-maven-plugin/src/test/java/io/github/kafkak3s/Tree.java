@@ -52,7 +52,7 @@ final class Tree {
       Tree tree = new Tree(Kind.MAP);
       map.entries().forEach(entry -> {
         Tree child = of(entry.value());
-        child.key = entry.key().isPlain() ? entry.name() : quoted(entry.name());
+        child.key = entry.key().isPlain() ? entry.name() : quote(entry.name());
         tree.children.add(child);
       });
       return tree;
@@ -112,12 +112,12 @@ final class Tree {
   }
 
   /** Returns the documents as block-style YAML. */
-  String blocks() {
+  String toBlockYaml() {
     StringBuilder out = new StringBuilder();
     for (Tree document : children) {
       out.append("---\n");
       if (document.isCollection() && !document.children.isEmpty()) {
-        document.block(out, 0);
+        document.appendBlockStyle(out, 0);
       } else {
         document.append(out, 0);
       }
@@ -126,19 +126,19 @@ final class Tree {
   }
 
   /** Returns the documents as JSON. Multiple documents are wrapped in a Kubernetes List. */
-  String json() {
+  String toJson() {
     StringBuilder out = new StringBuilder();
     if (children.size() == 1) {
-      children.get(0).flow(out);
+      children.get(0).appendFlowStyle(out);
     } else {
       out.append("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": ");
-      flow(out);
+      appendFlowStyle(out);
       out.append('}');
     }
     return out.append('\n').toString();
   }
 
-  private void block(StringBuilder out, int indentation) {
+  private void appendBlockStyle(StringBuilder out, int indentation) {
     for (Tree child : children) {
       out.append(" ".repeat(indentation));
       if (kind == Kind.MAP) {
@@ -146,7 +146,7 @@ final class Tree {
         child.append(out, indentation + 2);
       } else if (child.isCollection() && !child.children.isEmpty() && child.anchor.isEmpty()) {
         StringBuilder item = new StringBuilder();
-        child.block(item, indentation + 2);
+        child.appendBlockStyle(item, indentation + 2);
         out.append("- ").append(item, indentation + 2, item.length());
       } else {
         out.append('-');
@@ -161,8 +161,8 @@ final class Tree {
     }
     if (isCollection() && !children.isEmpty()) {
       out.append('\n');
-      block(out, indentation);
-    } else if (kind == Kind.TEXT && isLines()) {
+      appendBlockStyle(out, indentation);
+    } else if (kind == Kind.TEXT && fitsLiteralBlock()) {
       out.append(text.endsWith("\n") ? " |\n" : " |-\n");
       text.lines()
           .forEach(line -> out.append(" ".repeat(line.isEmpty() ? 0 : indentation))
@@ -170,25 +170,25 @@ final class Tree {
               .append('\n'));
     } else {
       out.append(' ');
-      flow(out);
+      appendFlowStyle(out);
       out.append('\n');
     }
   }
 
-  private boolean isLines() {
+  private boolean fitsLiteralBlock() {
     return text.indexOf('\n') > 0
         && !text.startsWith(" ")
         && text.chars().allMatch(c -> c == '\n' || c >= ' ' && c < 127);
   }
 
-  private void flow(StringBuilder out) {
+  private void appendFlowStyle(StringBuilder out) {
     switch (kind) {
       case MAP -> {
         out.append('{');
         for (Tree child : children) {
           out.append(out.charAt(out.length() - 1) == '{' ? "" : ", ");
-          out.append(child.key.startsWith("\"") ? child.key : quoted(child.key)).append(": ");
-          child.flow(out);
+          out.append(child.key.startsWith("\"") ? child.key : quote(child.key)).append(": ");
+          child.appendFlowStyle(out);
         }
         out.append('}');
       }
@@ -196,12 +196,12 @@ final class Tree {
         out.append('[');
         for (int i = 0; i < children.size(); i++) {
           out.append(i == 0 ? "" : ", ");
-          children.get(i).flow(out);
+          children.get(i).appendFlowStyle(out);
         }
         out.append(']');
       }
       case WORD -> out.append(text);
-      default -> out.append(quoted(text));
+      default -> out.append(quote(text));
     }
   }
 
@@ -217,7 +217,7 @@ final class Tree {
     return copy;
   }
 
-  private static String quoted(String text) {
+  private static String quote(String text) {
     StringBuilder out = new StringBuilder("\"");
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -79,30 +79,30 @@ public final class TreeMutator {
     this.texts = texts;
     this.words = List.copyOf(words);
     Set<String> seen = new HashSet<>();
-    donors.forEach(donor -> learn("", donor, seen));
+    donors.forEach(donor -> indexDonorFragments("", donor, seen));
   }
 
-  private void learn(String place, Tree parent, Set<String> seen) {
+  private void indexDonorFragments(String place, Tree parent, Set<String> seen) {
     for (Tree child : parent.children) {
       String childPlace = child.key.isEmpty() ? place : child.key;
-      if (child.size() <= LARGEST_PART && seen.add(place + " " + child.key + child.json())) {
+      if (child.size() <= LARGEST_PART && seen.add(place + " " + child.key + child.toJson())) {
         below.computeIfAbsent(place, key -> new ArrayList<>()).add(child);
         if (!child.key.isEmpty()) {
           byKey.computeIfAbsent(child.key, key -> new ArrayList<>()).add(child);
         }
       }
-      learn(childPlace, child, seen);
+      indexDonorFragments(childPlace, child, seen);
     }
   }
 
   /** Applies one or more mutations to the documents. */
   void mutate(Tree documents, Choices choices) {
-    int edits = 1 + choices.below(MAX_EDITS);
+    int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits; i++) {
       List<Spot> spots = new ArrayList<>();
       collect(documents, spots);
       if (!spots.isEmpty() && spots.size() < MAX_VALUES) {
-        edit(spots, spots.get(choices.below(spots.size())), choices);
+        edit(spots, spots.get(choices.nextIntBelow(spots.size())), choices);
       }
     }
   }
@@ -117,7 +117,7 @@ public final class TreeMutator {
   private void edit(List<Spot> spots, Spot spot, Choices choices) {
     Tree value = spot.value();
     List<Tree> siblings = spot.parent.children;
-    switch (choices.below(20)) {
+    switch (choices.nextIntBelow(20)) {
       case 0, 1 -> value.replaceWith(Tree.word(choices.of(words)));
       case 2, 3 -> {
         List<Tree> same = byKey.getOrDefault(value.key, List.of());
@@ -148,14 +148,14 @@ public final class TreeMutator {
       }
       case 12, 13 -> value.replaceWith(choices.of(spots).value().copy());
       case 14 -> {
-        boolean isOdd = choices.below(2) == 0;
+        boolean isOdd = choices.nextIntBelow(2) == 0;
         value.key = isOdd ? oddKey(choices) : choices.of(List.copyOf(byKey.keySet()));
       }
       case 15 -> {
         // The alias is only valid if it comes after the anchor; otherwise it tests error handling.
         Tree other = choices.of(spots).value();
         value.anchor = "n";
-        if (choices.below(2) == 0 && other.kind == Kind.MAP) {
+        if (choices.nextIntBelow(2) == 0 && other.kind == Kind.MAP) {
           Tree merged = Tree.word("*n");
           merged.key = "<<";
           other.children.add(merged);
@@ -165,10 +165,10 @@ public final class TreeMutator {
       }
       case 16, 17 -> {
         if (value.kind == Kind.TEXT && value.text.indexOf('\n') >= 0) {
-          value.text = texts.mutated(value.text, choices);
+          value.text = texts.mutate(value.text, choices);
         } else if (!value.isCollection()) {
-          int from = choices.below(value.text.length() + 1);
-          int to = Math.min(value.text.length(), from + choices.below(4));
+          int from = choices.nextIntBelow(value.text.length() + 1);
+          int to = Math.min(value.text.length(), from + choices.nextIntBelow(4));
           value.replaceWith(Tree.text(
               value.text.substring(0, from) + choices.of(CHARACTERS) + value.text.substring(to)));
         }
@@ -192,7 +192,7 @@ public final class TreeMutator {
     int times = choices.of(TIMES);
     Tree value = spot.value();
     int size = value.size();
-    switch (choices.below(3)) {
+    switch (choices.nextIntBelow(3)) {
       case 0 -> {
         for (int i = 0; i < times && i * size < MAX_VALUES; i++) {
           Tree copy = value.copy();

@@ -37,7 +37,8 @@ final class ImportFuzzTarget {
   ImportFuzzTarget(Path parent) throws IOException {
     this.parent = parent;
     for (String name : List.of("strimzi-pools", "strimzi-zookeeper")) {
-      strimzi.add(Files.readString(CaseFiles.group("import").resolve(name).resolve("kafka.yaml")));
+      strimzi.add(
+          Files.readString(CaseFiles.groupDirectory("import").resolve(name).resolve("kafka.yaml")));
     }
     mutator = new TextMutator(strimzi, OddValues.WORDS);
   }
@@ -59,12 +60,12 @@ final class ImportFuzzTarget {
    */
   void write(byte[] bytes, Path directory) throws IOException {
     Choices choices = new Choices(bytes);
-    if (choices.below(2) == 0) {
+    if (choices.nextIntBelow(2) == 0) {
       manifests.write(bytes, directory);
       return;
     }
     Files.createDirectories(directory);
-    String text = mutator.mutated(choices.of(strimzi), choices);
+    String text = mutator.mutate(choices.of(strimzi), choices);
     Files.write(directory.resolve("kafka.yaml"), ManifestInputs.bytes(text, choices));
   }
 
@@ -75,7 +76,7 @@ final class ImportFuzzTarget {
         paths,
         manifests.resolveSibling("made-of-" + manifests.getFileName()));
     for (ForeignCluster cluster : task.read(manifests).clusters()) {
-      String text = task.text(cluster, manifests);
+      String text = task.generateKafkaYaml(cluster, manifests);
       Findings faults = new Findings();
       assertTrue(
           YamlReader.readOne("kafka.yaml", text, YamlLimits.LANGUAGE, faults).isPresent()

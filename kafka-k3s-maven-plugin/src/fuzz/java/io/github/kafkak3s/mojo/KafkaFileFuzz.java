@@ -14,7 +14,7 @@ class KafkaFileFuzz {
   @BeforeAll
   static void begin() throws IOException {
     LintFuzzTarget lint = new LintFuzzTarget();
-    run = new FuzzRun("kafka-yaml", lint::kafkaFile, lint::writeKafkaFile);
+    run = new FuzzRun("kafka-yaml", lint::lintFuzzedKafkaFile, lint::writeKafkaFile);
   }
 
   @AfterAll

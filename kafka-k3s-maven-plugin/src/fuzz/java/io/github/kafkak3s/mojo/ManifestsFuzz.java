@@ -14,7 +14,7 @@ class ManifestsFuzz {
   @BeforeAll
   static void begin() throws IOException {
     LintFuzzTarget lint = new LintFuzzTarget();
-    run = new FuzzRun("manifests", lint::manifests, lint::write);
+    run = new FuzzRun("manifests", lint::lintFuzzedManifests, lint::write);
   }
 
   @AfterAll

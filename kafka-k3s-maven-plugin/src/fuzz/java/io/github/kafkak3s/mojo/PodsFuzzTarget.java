@@ -59,7 +59,8 @@ final class PodsFuzzTarget {
       }
     }
     delete(manifests);
-    assertEquals(List.of(), names(), "no files are left outside the working directory");
+    assertEquals(
+        List.of(), listWorkingDirectory(), "no files are left outside the working directory");
   }
 
   private void prepare(ManifestModel bundle, KafkaCluster cluster, int choice) throws IOException {
@@ -85,7 +86,7 @@ final class PodsFuzzTarget {
     LintFuzzTarget.write(inputs.of(bytes), directory);
   }
 
-  private List<String> names() throws IOException {
+  private List<String> listWorkingDirectory() throws IOException {
     try (Stream<Path> entries = Files.list(parent)) {
       return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
     }

@@ -38,7 +38,7 @@ final class CommittedQuorum {
    * Reads the quorum from the text of a cluster's ConfigMaps and StatefulSets.
    *
    * @param allConfigMaps all ConfigMaps of the committed cluster, including those of node pools
-   * that were removed from kafka.yaml
+   *     that were removed from kafka.yaml
    * @param isRenewed whether to adopt the current defaults that do not restart pods
    */
   static FormedQuorum read(

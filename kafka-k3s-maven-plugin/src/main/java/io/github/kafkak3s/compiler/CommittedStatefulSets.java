@@ -61,7 +61,7 @@ record CommittedStatefulSets(
       KafkaFile file, CommittedBundles committed, Set<String> directories) {
     CommittedStatefulSets sets = readDirectory(file.directory(), file, committed);
     if (sets.texts().isEmpty()) {
-      for (String former : committed.former(directories)) {
+      for (String former : committed.obsoleteDirectories(directories)) {
         CommittedStatefulSets before = readDirectory(former, file, committed);
         before
             .texts()
@@ -81,19 +81,23 @@ record CommittedStatefulSets(
     List<String> configMaps = new ArrayList<>();
     String cluster = file.name();
     String provisioner = committed
-        .file(directory, cluster + PROVISION_DEPLOYMENT)
-        .or(() -> committed.file(directory, cluster + PROVISION_JOB))
+        .readGeneratedFile(directory, cluster + PROVISION_DEPLOYMENT)
+        .or(() -> committed.readGeneratedFile(directory, cluster + PROVISION_JOB))
         .map(CommittedStatefulSets::withoutHeader)
         .orElse("");
-    committed.file(directory, cluster + "-provision" + CONFIG_MAP).ifPresent(configMaps::add);
     committed
-        .file(directory, cluster + "-provision-program" + CONFIG_MAP)
+        .readGeneratedFile(directory, cluster + "-provision" + CONFIG_MAP)
+        .ifPresent(configMaps::add);
+    committed
+        .readGeneratedFile(directory, cluster + "-provision-program" + CONFIG_MAP)
         .ifPresent(configMaps::add);
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       String object = Pool.objectName(cluster, pool);
       String name = object + STATEFUL_SET;
-      committed.file(directory, name).ifPresent(text -> texts.put(name, withoutHeader(text)));
-      committed.file(directory, object + CONFIG_MAP).ifPresent(configMaps::add);
+      committed
+          .readGeneratedFile(directory, name)
+          .ifPresent(text -> texts.put(name, withoutHeader(text)));
+      committed.readGeneratedFile(directory, object + CONFIG_MAP).ifPresent(configMaps::add);
     }
     List<String> allConfigMaps = committed.filesEndingWith(directory, CONFIG_MAP);
     FormedQuorum quorum =
@@ -107,7 +111,7 @@ record CommittedStatefulSets(
         provisioner,
         configMaps,
         committed
-            .file(directory, cluster + "-validatingadmissionpolicy.yaml")
+            .readGeneratedFile(directory, cluster + "-validatingadmissionpolicy.yaml")
             .filter(text -> !text.contains("\n  finalizers:\n"))
             .isPresent(),
         isOther ? FormedQuorum.NONE : quorum,
@@ -127,7 +131,8 @@ record CommittedStatefulSets(
     return texts.values().stream()
         .map(DefaultsAnnotation::read)
         .min(OLDEST_FIRST)
-        .map(defaults -> withReleasedJars(defaults.with(quorum).withFirstPolicy(hasFirstPolicy)));
+        .map(defaults ->
+            withReleasedJars(defaults.withQuorum(quorum).withFirstPolicy(hasFirstPolicy)));
   }
 
   private Defaults withReleasedJars(Defaults defaults) {
@@ -135,9 +140,9 @@ record CommittedStatefulSets(
     boolean wasDeployment =
         !defaults.hasProvisionJob() || provisioner.contains("\nkind: Deployment\n");
     if (!wasDeployment) {
-      return defaults.keeping(Provisioner.JOB, jars);
+      return defaults.withProvisionerAndJars(Provisioner.JOB, jars);
     }
-    return defaults.keeping(
+    return defaults.withProvisionerAndJars(
         jars.containsKey(Program.PROVISION) ? Provisioner.INIT_CONTAINER : Provisioner.CURRENT,
         jars);
   }
@@ -155,8 +160,8 @@ record CommittedStatefulSets(
   boolean allPodsRestartWith(Map<String, String> compiled) {
     for (Map.Entry<String, String> set : texts.entrySet()) {
       String now = compiled.get(set.getKey());
-      Object was = template(set.getValue());
-      if (was == null || now.equals(set.getValue()) || was.equals(template(now))) {
+      Object was = parsePodTemplate(set.getValue());
+      if (was == null || now.equals(set.getValue()) || was.equals(parsePodTemplate(now))) {
         return false;
       }
     }
@@ -172,7 +177,7 @@ record CommittedStatefulSets(
     return read(text).map(set -> set.textAt("metadata", "namespace")).orElse("");
   }
 
-  private static Object template(String text) {
+  private static Object parsePodTemplate(String text) {
     return read(text).map(set -> set.at("spec", "template")).map(YamlTrees::of).orElse(null);
   }
 

@@ -45,7 +45,7 @@ public record Compilation(
    * Returns a copy that contains only the given environment's bundle. The image list still covers
    * all environments.
    */
-  public Compilation only(String environment) {
+  public Compilation withOnlyEnvironment(String environment) {
     return new Compilation(
         text,
         bundles.stream()

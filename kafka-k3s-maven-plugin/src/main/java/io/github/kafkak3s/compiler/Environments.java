@@ -88,7 +88,7 @@ final class Environments {
    * @param text the content of kafka.yaml
    * @param findings receives the findings of each cluster and conflicts between clusters
    */
-  Compilation join(String text, Findings findings) {
+  Compilation toCompilation(String text, Findings findings) {
     rejectSharedDigests(findings);
     environmentsByFinding.forEach(
         (finding, some) -> findings.add(withEnvironmentNames(some, finding)));
@@ -113,7 +113,7 @@ final class Environments {
     for (String image : images) {
       ImageRef reference = ImageRef.parse(image);
       String digest = reference.digest().orElse("");
-      if (reference.kafka().isKnown()
+      if (reference.kafkaImageFamily().isKnown()
           && reference.contradicts(pinned.merge(digest, reference, (first, any) -> first))) {
         clusters.stream()
             .flatMap(file -> file.spec().find(KafkaSpec.IMAGE).stream())
@@ -145,9 +145,9 @@ final class Environments {
             finding.severity(),
             finding.place(),
             "in environment %s: %s"
-                .formatted(EnvironmentAdvice.names(some, some.size()), finding.message()),
+                .formatted(EnvironmentAdvice.joinNames(some, some.size()), finding.message()),
             finding.help())
         : finding;
-    return advice.of(named, some, some.size());
+    return advice.limitHelpToEnvironments(named, some, some.size());
   }
 }

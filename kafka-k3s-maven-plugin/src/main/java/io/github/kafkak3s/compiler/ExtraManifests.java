@@ -81,11 +81,11 @@ final class ExtraManifests {
     Set<String> objects = new HashSet<>();
     for (RenderedObject object : rendering.objects()) {
       names.add(object.fileName());
-      objects.add(identity(object.tree()));
+      objects.add(kustomizeId(object.tree()));
     }
     SortedSet<Path> seen = new TreeSet<>();
     for (Located<String> pattern : patterns) {
-      for (Path path : find(pattern, findings)) {
+      for (Path path : findMatchingFiles(pattern, findings)) {
         if (seen.add(path)) {
           add(path, pattern.place(), names, objects, selection, findings);
         }
@@ -122,18 +122,18 @@ final class ExtraManifests {
       Object tree = YamlTrees.of(document);
       selection.trees().add(tree);
       for (Map<?, ?> object : objectsOf((Map<?, ?>) tree)) {
-        if (!objects.add(identity(object))) {
+        if (!objects.add(kustomizeId(object))) {
           findings.add(
               PATCH_FAILED,
               document.place(),
-              "the bundle already contains %s".formatted(identity(object)),
+              "the bundle already contains %s".formatted(kustomizeId(object)),
               "remove it here, or change the generated one with spec.patches");
         }
       }
     }
   }
 
-  private SortedSet<Path> find(Located<String> pattern, Findings findings) {
+  private SortedSet<Path> findMatchingFiles(Located<String> pattern, Findings findings) {
     SortedSet<Path> found = new TreeSet<>();
     String text = pattern.value();
     List<String> segments = List.of(text.split("/", -1));
@@ -147,12 +147,12 @@ final class ExtraManifests {
     }
     try {
       PathMatcher matcher = directory.getFileSystem().getPathMatcher("glob:" + text);
-      walk(literalPrefix(segments), matcher, found);
+      collectMatchingFiles(literalPrefix(segments), matcher, found);
     } catch (IOException e) {
       findings.add(
           PATCH_FAILED,
           pattern.place(),
-          "the files of \"%s\" cannot be listed: %s".formatted(text, YamlSource.reason(e)),
+          "the files of \"%s\" cannot be listed: %s".formatted(text, YamlSource.describeError(e)),
           "");
       return found;
     } catch (PatternSyntaxException e) {
@@ -186,7 +186,8 @@ final class ExtraManifests {
     return prefix;
   }
 
-  private void walk(Path start, PathMatcher matcher, SortedSet<Path> found) throws IOException {
+  private void collectMatchingFiles(Path start, PathMatcher matcher, SortedSet<Path> found)
+      throws IOException {
     if (!Files.isDirectory(start)) {
       return;
     }
@@ -255,7 +256,10 @@ final class ExtraManifests {
       }
     } catch (IOException e) {
       findings.add(
-          PATCH_FAILED, Place.ofFile(name), "this cannot be read: " + YamlSource.reason(e), "");
+          PATCH_FAILED,
+          Place.ofFile(name),
+          "this cannot be read: " + YamlSource.describeError(e),
+          "");
     }
   }
 
@@ -304,7 +308,7 @@ final class ExtraManifests {
   }
 
   /** Returns the key by which Kustomize identifies an object: group, kind, namespace and name. */
-  private static String identity(Map<?, ?> tree) {
+  private static String kustomizeId(Map<?, ?> tree) {
     String apiVersion = String.valueOf(tree.get("apiVersion"));
     int slash = apiVersion.indexOf('/');
     String group = slash < 0 ? "" : apiVersion.substring(0, slash) + " ";
@@ -313,7 +317,7 @@ final class ExtraManifests {
 
   /** Returns an object's name, prefixed with its namespace if it has one: {@code kafka/orders}. */
   static String qualifiedName(Object tree) {
-    Object namespace = YamlTrees.at(tree, "metadata", "namespace");
-    return (namespace == null ? "" : namespace + "/") + YamlTrees.at(tree, "metadata", "name");
+    Object namespace = YamlTrees.valueAt(tree, "metadata", "namespace");
+    return (namespace == null ? "" : namespace + "/") + YamlTrees.valueAt(tree, "metadata", "name");
   }
 }

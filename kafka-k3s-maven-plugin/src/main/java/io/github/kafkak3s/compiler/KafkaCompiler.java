@@ -78,12 +78,12 @@ public final class KafkaCompiler {
     KeptDefaults defaults = new KeptDefaults(committed, clusters);
     ExtraManifests extras = new ExtraManifests(base, file.getParent());
     Environments environments = new Environments(name, clusters);
-    OrderedParallel.each(
+    OrderedParallel.mapInOrder(
         clusters,
         MIN_PARALLEL,
         defaults::render,
         rendering -> environments.add(rendering, extras.select(rendering)));
-    Compilation compilation = environments.join(text, findings);
+    Compilation compilation = environments.toCompilation(text, findings);
     return findings.errorCount() > before ? Optional.empty() : Optional.of(compilation);
   }
 

@@ -44,38 +44,42 @@ final class KeptDefaults {
   /** Renders a cluster with the appropriate defaults. */
   Rendering render(KafkaFile file) {
     if (bundles.isEmpty()) {
-      return Rendering.of(file, ofNew(file), "", catalogues);
+      return Rendering.of(file, defaultsForNewBundle(file), "", catalogues);
     }
     CommittedStatefulSets committed = CommittedStatefulSets.of(file, bundles.get(), directories);
     Optional<Defaults> kept = committed.defaults();
-    Rendering rendering =
-        Rendering.of(file, kept.orElse(ofNew(file)), committed.accepted(), catalogues);
+    Rendering rendering = Rendering.of(
+        file, kept.orElse(defaultsForNewBundle(file)), committed.accepted(), catalogues);
     if (rendering.cluster().isEmpty()) {
       return rendering;
     }
     if (kept.isEmpty()) {
-      rendering.notes().addAll(Retention.notes(rendering.cluster().get()));
+      rendering
+          .notes()
+          .addAll(Retention.derivedRetentionNotes(rendering.cluster().get()));
       return rendering;
     }
-    return advance(rendering, committed);
+    return upgradeDefaultsIfAffected(rendering, committed);
   }
 
   /**
-   * Returns the defaults for a cluster that has no committed bundle. A cluster with {@code
-   * bootstrap: false} already has records, so it must not get any default that could delete them.
+   * Returns the defaults for a cluster that has no committed bundle. A cluster with
+   * {@code bootstrap: false} already has records, so it must not get any default that could delete
+   * them.
    */
-  private static Defaults ofNew(KafkaFile file) {
+  private static Defaults defaultsForNewBundle(KafkaFile file) {
     return file.spec().value(KafkaSpec.BOOTSTRAP) ? Defaults.NEWEST : Defaults.ofExistingCluster();
   }
 
-  private Rendering advance(Rendering kept, CommittedStatefulSets committed) {
+  private Rendering upgradeDefaultsIfAffected(Rendering kept, CommittedStatefulSets committed) {
     Defaults.Level level = defaults(kept).level();
     Rendering now = kept;
     // Upgrade one defaults version at a time, because a user's patch may only apply to the output
     // of an older version.
-    while (defaults(now).level() != OlderDefaults.reachableFrom(level)
+    while (defaults(now).level() != OlderDefaults.newestLevelReachableFrom(level)
         && committed.allPodsRestartWith(now.texts())) {
-      Optional<Rendering> next = with(defaults(now).next(), "newer defaults", now, committed);
+      Optional<Rendering> next =
+          tryRenderWith(defaults(now).withNextLevel(), "newer defaults", now, committed);
       if (next.isEmpty()) {
         return now;
       }
@@ -85,13 +89,14 @@ final class KeptDefaults {
     if (cluster.needsProvisioner()
         && defaults(now).provisioner() != Defaults.Provisioner.CURRENT
         && !committed.hasSameProvisioner(now.texts())) {
-      now = with(defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
+      now = tryRenderWith(
+              defaults(now).withCurrentProvisioner(), "the current provisioner", now, committed)
           .orElse(now);
     }
     if (cluster.hasAdmissionPolicy()
         && defaults(now).hasFirstPolicy()
         && committed.areChangedBy(now.texts())) {
-      now = with(
+      now = tryRenderWith(
               defaults(now).withFirstPolicy(false), "the current admission policy", now, committed)
           .orElse(now);
     }
@@ -109,7 +114,7 @@ final class KeptDefaults {
    *
    * @param what the name of the new defaults, for the note
    */
-  private Optional<Rendering> with(
+  private Optional<Rendering> tryRenderWith(
       Defaults defaults, String what, Rendering now, CommittedStatefulSets committed) {
     Rendering next = Rendering.of(now.file(), defaults, committed.accepted(), catalogues);
     for (Finding error : next.findings().sorted()) {

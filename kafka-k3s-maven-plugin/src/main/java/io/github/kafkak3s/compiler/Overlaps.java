@@ -23,10 +23,10 @@ final class Overlaps {
   void add(String directory, List<Object> trees) {
     Set<String> own = new TreeSet<>();
     for (Object tree : trees) {
-      Object kind = YamlTrees.at(tree, "kind");
+      Object kind = YamlTrees.valueAt(tree, "kind");
       if (!"Namespace".equals(kind)) {
         own.add(kind + " " + ExtraManifests.qualifiedName(tree));
-        if (YamlTrees.at(tree, "spec") instanceof Map<?, ?> spec) {
+        if (YamlTrees.valueAt(tree, "spec") instanceof Map<?, ?> spec) {
           addPorts(spec, own);
         }
       }
@@ -69,7 +69,7 @@ final class Overlaps {
   }
 
   private static String message(List<String> directories, List<String> same) {
-    String names = EnvironmentAdvice.names(directories, directories.size());
+    String names = EnvironmentAdvice.joinNames(directories, directories.size());
     boolean isWhole = same.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
     return isWhole
         ? names + " have the same namespace and name: on one Kubernetes cluster each replaces the"

@@ -52,7 +52,7 @@ record Rendering(
     List<RenderedObject> objects = cluster.isEmpty()
         ? List.of()
         : Renderer.render(cluster.get(), patches(file), new OlderDefaults(cluster.get()), findings);
-    AcceptedChanges.add(accepted, objects);
+    AcceptedChanges.addAnnotation(accepted, objects);
     Map<String, String> texts = new TreeMap<>();
     for (RenderedObject object : objects) {
       texts.put(object.fileName(), object.text());

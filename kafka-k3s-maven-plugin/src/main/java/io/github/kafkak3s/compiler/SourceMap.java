@@ -21,9 +21,9 @@ import java.util.Map;
 
 /**
  * Maps a value in a generated object back to its source location in kafka.yaml: the key of the
- * field that the value comes from, or the nearest parent key if that field is omitted. The {@link
- * PodSpecFields} record their own locations. Every other kafka.yaml field must be mapped in this
- * class, which {@code EveryFieldTest} enforces.
+ * field that the value comes from, or the nearest parent key if that field is omitted. The
+ * {@link PodSpecFields} record their own locations. Every other kafka.yaml field must be mapped in
+ * this class, which {@code EveryFieldTest} enforces.
  */
 public record SourceMap(KafkaFile file) {
   private static final String OPTION_NAME = "[a-z][a-z0-9-]*(\\.[a-z0-9-]+)+";
@@ -63,23 +63,23 @@ public record SourceMap(KafkaFile file) {
    * @param value the generated value that the finding points to
    */
   public Place of(String field, String about, Value value) {
-    Place patch = patch(value);
+    Place patch = findPatchLocation(value);
     if (patch != null) {
       return patch;
     }
     if (!field.isEmpty()) {
-      String pool = pool(value.name(), value.kind().equals("ConfigMap") ? "-config" : "");
-      return field(pool, field);
+      String pool = poolNameOf(value.name(), value.kind().equals("ConfigMap") ? "-config" : "");
+      return fieldLocation(pool, field);
     }
     if (value.pointer().startsWith("/metadata")) {
-      return metadata(value);
+      return metadataLocation(value);
     }
     if (matchesPatchTarget(value.name(), file.name() + "-restore")
-        && isWritten(KafkaSpec.RESTORE)) {
-      return nearestWritten("spec", "restore");
+        && isSetInSpec(KafkaSpec.RESTORE)) {
+      return nearestKeyLocation("spec", "restore");
     }
     if (belongsToBackup(value)) {
-      return nearestWritten("spec", "backup");
+      return nearestKeyLocation("spec", "backup");
     }
     if (value.pointer().startsWith(POD)) {
       Located<Object> passed =
@@ -89,47 +89,50 @@ public record SourceMap(KafkaFile file) {
       }
     }
     return switch (value.kind()) {
-      case "StatefulSet" -> inPool(pool(value.name(), ""), value);
+      case "StatefulSet" -> poolFieldLocation(poolNameOf(value.name(), ""), value);
       case "ConfigMap" ->
         value.name().contains("-provision")
             ? topicsOrUsersPlace(value.text())
-            : inConfig(pool(value.name(), "-config"), about, value);
+            : configMapValueLocation(poolNameOf(value.name(), "-config"), about, value);
       case "Kustomization" ->
-        value.pointer().startsWith("/images") ? image() : nearestWritten("spec", "extraManifests");
+        value.pointer().startsWith("/images")
+            ? imageLocation()
+            : nearestKeyLocation("spec", "extraManifests");
       case "Deployment" ->
         value.name().endsWith("-provision")
             ? topicsOrUsersPlace()
-            : nearestWritten(
+            : nearestKeyLocation(
                 "spec", "metrics", value.pointer().endsWith("/image") ? "exporter" : "");
-      case "PodMonitor", "PrometheusRule" -> nearestWritten("spec", "metrics");
-      case "PodDisruptionBudget" -> nearestWritten("spec", "podDisruptionBudget");
+      case "PodMonitor", "PrometheusRule" -> nearestKeyLocation("spec", "metrics");
+      case "PodDisruptionBudget" -> nearestKeyLocation("spec", "podDisruptionBudget");
       case "NetworkPolicy" ->
-        nearestWritten("spec", belongsToExporter(value) ? "metrics" : "networkPolicy");
-      case "Certificate" -> nearestWritten("spec", "tls");
-      case "Service" -> nearestWritten("spec", "listeners");
-      case "Namespace" -> nearestWritten("spec", "namespace");
+        nearestKeyLocation("spec", belongsToExporter(value) ? "metrics" : "networkPolicy");
+      case "Certificate" -> nearestKeyLocation("spec", "tls");
+      case "Service" -> nearestKeyLocation("spec", "listeners");
+      case "Namespace" -> nearestKeyLocation("spec", "namespace");
       case "Job" -> topicsOrUsersPlace();
-      default -> nearestWritten("spec");
+      default -> nearestKeyLocation("spec");
     };
   }
 
   /** Returns the pod spec fields that kafka.yaml passes through to an object's pods. */
   private Map<String, Located<Object>> podFields(Value value) {
     if (value.kind().equals("StatefulSet")) {
-      Located<PoolSpec> pool = file.spec().value(KafkaSpec.NODE_POOLS).get(pool(value.name(), ""));
+      Located<PoolSpec> pool =
+          file.spec().value(KafkaSpec.NODE_POOLS).get(poolNameOf(value.name(), ""));
       return pool == null ? Map.of() : pool.value().podFields();
     }
     return belongsToExporter(value)
-        ? file.spec().given(KafkaSpec.METRICS).map(Fields::podFields).orElse(Map.of())
-        : PodSpecFields.ofProvision(file.spec());
+        ? file.spec().optionalValue(KafkaSpec.METRICS).map(Fields::podFields).orElse(Map.of())
+        : PodSpecFields.provisionerSchedulingFields(file.spec());
   }
 
   private boolean belongsToBackup(Value value) {
-    return isWritten(KafkaSpec.BACKUP)
+    return isSetInSpec(KafkaSpec.BACKUP)
         && (value.kind().equals("CronJob") || value.name().equals(file.name() + "-backup"));
   }
 
-  private boolean isWritten(Field<KafkaSpec, ?> field) {
+  private boolean isSetInSpec(Field<KafkaSpec, ?> field) {
     return file.spec().find(field).isPresent();
   }
 
@@ -138,7 +141,7 @@ public record SourceMap(KafkaFile file) {
   }
 
   private Place topicsOrUsersPlace() {
-    return nearestWritten(
+    return nearestKeyLocation(
         "spec", file.spec().value(KafkaSpec.TOPICS).isEmpty() ? "users" : "topics");
   }
 
@@ -149,22 +152,23 @@ public record SourceMap(KafkaFile file) {
   private Place topicsOrUsersPlace(String line) {
     String[] words = line.split("[ =]", 3);
     if (words[0].equals("drain") || words[0].equals("throttle")) {
-      return nearestWritten("spec", words[0].equals("drain") ? "drain" : "rebalance", "throttle");
+      return nearestKeyLocation(
+          "spec", words[0].equals("drain") ? "drain" : "rebalance", "throttle");
     }
     return words.length > 1 && words[0].matches("topic|user|allow|deny")
-        ? nearestWritten("spec", words[0].equals("topic") ? "topics" : "users", words[1])
+        ? nearestKeyLocation("spec", words[0].equals("topic") ? "topics" : "users", words[1])
         : topicsOrUsersPlace();
   }
 
-  private Place image() {
-    Place image = nearestWritten("spec", "image", "tag");
+  private Place imageLocation() {
+    Place image = nearestKeyLocation("spec", "image", "tag");
     return file.spec().find(KafkaSpec.IMAGE).isPresent()
         ? image
-        : nearestWritten("spec", "version");
+        : nearestKeyLocation("spec", "version");
   }
 
   /** Returns the location of the last patch operation that wrote the value, or null. */
-  private Place patch(Value value) {
+  private Place findPatchLocation(Value value) {
     Place found = null;
     for (PatchSpec patch : Located.values(file.spec().value(KafkaSpec.PATCHES))) {
       boolean isHere =
@@ -191,17 +195,17 @@ public record SourceMap(KafkaFile file) {
             && name.substring(patched.length()).matches("-[0-9a-f]{10}");
   }
 
-  private Place metadata(Value value) {
-    String pool = pool(value.name(), "");
+  private Place metadataLocation(Value value) {
+    String pool = poolNameOf(value.name(), "");
     boolean isNamedAfterPool = !pool.isEmpty() && !pool.equals(file.name());
     if (value.pointer().startsWith("/metadata/name") && !value.pointer().contains("space")) {
-      return isNamedAfterPool ? inPool(pool) : nearestWritten("metadata", "name");
+      return isNamedAfterPool ? poolFieldLocation(pool) : nearestKeyLocation("metadata", "name");
     }
-    return nearestWritten(JsonPointer.tokens(value.pointer()).toArray(String[]::new));
+    return nearestKeyLocation(JsonPointer.tokens(value.pointer()).toArray(String[]::new));
   }
 
   /** Returns the pool that a generated object is named after, or an empty string. */
-  private String pool(String name, String suffix) {
+  private String poolNameOf(String name, String suffix) {
     for (String pool : file.spec().value(KafkaSpec.NODE_POOLS).keySet()) {
       if (name.equals(Pool.objectName(file.name(), pool) + suffix)) {
         return pool;
@@ -210,135 +214,143 @@ public record SourceMap(KafkaFile file) {
     return "";
   }
 
-  private Place inPool(String pool, Value value) {
+  private Place poolFieldLocation(String pool, Value value) {
     List<String> steps = JsonPointer.tokens(value.pointer());
     String field = String.join("/", steps.subList(Math.min(1, steps.size()), steps.size()));
     if (field.startsWith("replicas")) {
-      return inPool(pool, "replicas");
+      return poolFieldLocation(pool, "replicas");
     }
     if (field.startsWith("volumeClaimTemplates")) {
       boolean isClass = field.contains("/storageClassName") || field.contains("/accessModes");
-      return inPool(
+      return poolFieldLocation(
           pool, "storage", field.contains("/resources") ? "size" : isClass ? "class" : "");
     }
     if (field.equals("template/metadata/annotations/kafka-k3s/restart")) {
       return file.tree().at("spec", "nodePools", pool, "restart") != null
-          ? inPool(pool, "restart")
-          : nearestWritten("spec", "restart");
+          ? poolFieldLocation(pool, "restart")
+          : nearestKeyLocation("spec", "restart");
     }
     if (field.startsWith("template/metadata/")) {
       boolean isLabel = field.startsWith("template/metadata/labels");
       String key = steps.get(steps.size() - 1);
-      return inPool(pool, isLabel ? "podLabels" : "podAnnotations", key);
+      return poolFieldLocation(pool, isLabel ? "podLabels" : "podAnnotations", key);
     }
     return field.startsWith("template/spec/")
-        ? inPod(pool, field.substring("template/spec/".length()), value)
-        : inPool(pool);
+        ? podFieldLocation(pool, field.substring("template/spec/".length()), value)
+        : poolFieldLocation(pool);
   }
 
-  private Place inPod(String pool, String field, Value value) {
+  private Place podFieldLocation(String pool, String field, Value value) {
     if (field.endsWith("/image")) {
-      return image();
+      return imageLocation();
     }
     if (field.endsWith("/imagePullPolicy")) {
-      return nearestWritten("spec", "image", "pullPolicy");
+      return nearestKeyLocation("spec", "image", "pullPolicy");
     }
     if (field.startsWith("imagePullSecrets")) {
-      return nearestWritten("spec", "image", "pullSecrets");
+      return nearestKeyLocation("spec", "image", "pullSecrets");
     }
     if (field.startsWith("affinity/nodeAffinity")) {
-      return inPool(pool, "zone");
+      return poolFieldLocation(pool, "zone");
     }
     if (field.startsWith("affinity")) {
-      return inPool(pool, "spread");
+      return poolFieldLocation(pool, "spread");
     }
     if (field.startsWith(CONTAINER)) {
-      return inContainer(pool, field.substring(field.indexOf('/', CONTAINER.length()) + 1), value);
+      return containerFieldLocation(
+          pool, field.substring(field.indexOf('/', CONTAINER.length()) + 1), value);
     }
     if (field.startsWith("securityContext")) {
-      return inPool(pool, "runAsUser");
+      return poolFieldLocation(pool, "runAsUser");
     }
-    return field.equals(PoolSpec.GRACE.name()) ? inPool(pool, field) : inPool(pool);
+    return field.equals(PoolSpec.GRACE.name())
+        ? poolFieldLocation(pool, field)
+        : poolFieldLocation(pool);
   }
 
-  private Place inContainer(String pool, String field, Value value) {
+  private Place containerFieldLocation(String pool, String field, Value value) {
     if (field.startsWith("ports")) {
-      return nearestWritten("spec", "listeners");
+      return nearestKeyLocation("spec", "listeners");
     }
     if (field.startsWith("command")) {
       String text = value.text();
       return text.startsWith("KAFKA_LOG4J")
-          ? nearestWritten("spec", "logging")
-          : inPool(pool, text.startsWith("KAFKA_OPTS=") ? "jvmOptions" : "heap");
+          ? nearestKeyLocation("spec", "logging")
+          : poolFieldLocation(pool, text.startsWith("KAFKA_OPTS=") ? "jvmOptions" : "heap");
     }
-    return field.startsWith("resources") ? inPool(pool, field.split("/")) : inPool(pool);
+    return field.startsWith("resources")
+        ? poolFieldLocation(pool, field.split("/"))
+        : poolFieldLocation(pool);
   }
 
-  private Place inConfig(String pool, String about, Value value) {
+  private Place configMapValueLocation(String pool, String about, Value value) {
     if (pool.isEmpty()) {
-      return nearestWritten("spec");
+      return nearestKeyLocation("spec");
     }
     if (!value.pointer().endsWith(".properties") || value.pointer().contains("log4j")) {
-      return value.pointer().contains("log4j") ? nearestWritten("spec", "logging") : inPool(pool);
+      return value.pointer().contains("log4j")
+          ? nearestKeyLocation("spec", "logging")
+          : poolFieldLocation(pool);
     }
     String text = value.text();
     int end = text.indexOf('=');
     String option = about.matches(OPTION_NAME) ? about : end < 0 ? text : text.substring(0, end);
-    return option(pool, option.strip());
+    return propertyLocation(pool, option.strip());
   }
 
-  private Place option(String pool, String name) {
+  private Place propertyLocation(String pool, String name) {
     if (file.tree().at("spec", "nodePools", pool, "config", name) != null) {
-      return inPool(pool, "config", name);
+      return poolFieldLocation(pool, "config", name);
     }
     if (file.tree().at("spec", "config", name) != null) {
-      return nearestWritten("spec", "config", name);
+      return nearestKeyLocation("spec", "config", name);
     }
     if (FIELDS_BY_OPTION.containsKey(name)) {
-      return field(pool, FIELDS_BY_OPTION.get(name));
+      return fieldLocation(pool, FIELDS_BY_OPTION.get(name));
     }
     if (name.contains("ssl.") || name.startsWith("config.providers")) {
-      return nearestWritten("spec", "tls");
+      return nearestKeyLocation("spec", "tls");
     }
     if (name.contains("oauthbearer")) {
-      return nearestWritten("spec", "oauth");
+      return nearestKeyLocation("spec", "oauth");
     }
     if (name.contains("sasl.") || name.equals("super.users") || name.startsWith("authorizer.")) {
-      return nearestWritten("spec", "authentication");
+      return nearestKeyLocation("spec", "authentication");
     }
     if (name.startsWith("controller.quorum.")) {
-      return inPool(file.spec().firstPool(Role.CONTROLLER).orElse(pool), "replicas");
+      return poolFieldLocation(
+          file.spec().firstPoolWithRole(Role.CONTROLLER).orElse(pool), "replicas");
     }
     // The default replication settings are derived from the broker count.
     return name.endsWith("replication.factor")
             || name.endsWith("min.insync.replicas")
             || name.endsWith("min.isr")
-        ? inPool(file.spec().firstPool(Role.BROKER).orElse(pool), "replicas")
-        : nearestWritten("spec", "config");
+        ? poolFieldLocation(file.spec().firstPoolWithRole(Role.BROKER).orElse(pool), "replicas")
+        : nearestKeyLocation("spec", "config");
   }
 
   /**
    * Returns the location of a cluster-level field, or of the pool's field if it exists only on
    * pools.
    */
-  private Place field(String pool, String name) {
+  private Place fieldLocation(String pool, String name) {
     return switch (name) {
-      case "listeners", "podDisruptionBudget", "metrics" -> nearestWritten("spec", name);
-      default -> inPool(pool, name);
+      case "listeners", "podDisruptionBudget", "metrics" -> nearestKeyLocation("spec", name);
+      default -> poolFieldLocation(pool, name);
     };
   }
 
-  private Place inPool(String pool, String... fields) {
+  private Place poolFieldLocation(String pool, String... fields) {
     List<String> path = new ArrayList<>(List.of("spec", "nodePools"));
     if (!pool.isEmpty()) {
       path.add(pool);
       path.addAll(Arrays.asList(fields));
     }
-    return nearestWritten(path.toArray(String[]::new));
+    return nearestKeyLocation(path.toArray(String[]::new));
   }
 
   /** Returns the location of the deepest key of the path that is present in kafka.yaml. */
-  private Place nearestWritten(String... path) {
+  private Place nearestKeyLocation(String... path) {
     return file.tree().at(path[0]) == null
         ? file.metadata().get(Metadata.NAME).place()
         : file.tree().keyPlaceOf(path);

@@ -83,20 +83,29 @@ final class BrokerAddresses {
 
   private void rewrite(ApiMessage body) {
     if (body instanceof MetadataResponseData metadata) {
-      metadata.brokers().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
+      metadata
+          .brokers()
+          .forEach(each -> replaceAddress(each.nodeId(), each::setHost, each::setPort));
     } else if (body instanceof DescribeClusterResponseData cluster) {
-      cluster.brokers().forEach(each -> replace(each.brokerId(), each::setHost, each::setPort));
+      cluster
+          .brokers()
+          .forEach(each -> replaceAddress(each.brokerId(), each::setHost, each::setPort));
     } else if (body instanceof FindCoordinatorResponseData found) {
       if (!found.host().isEmpty()) {
-        replace(found.nodeId(), found::setHost, found::setPort);
+        replaceAddress(found.nodeId(), found::setHost, found::setPort);
       }
-      found.coordinators().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
+      found
+          .coordinators()
+          .forEach(each -> replaceAddress(each.nodeId(), each::setHost, each::setPort));
     } else if (body instanceof ProduceResponseData sent) {
-      sent.nodeEndpoints().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
+      sent.nodeEndpoints()
+          .forEach(each -> replaceAddress(each.nodeId(), each::setHost, each::setPort));
     } else if (body instanceof ShareFetchResponseData read) {
-      read.nodeEndpoints().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
+      read.nodeEndpoints()
+          .forEach(each -> replaceAddress(each.nodeId(), each::setHost, each::setPort));
     } else if (body instanceof ShareAcknowledgeResponseData done) {
-      done.nodeEndpoints().forEach(each -> replace(each.nodeId(), each::setHost, each::setPort));
+      done.nodeEndpoints()
+          .forEach(each -> replaceAddress(each.nodeId(), each::setHost, each::setPort));
     } else {
       ApiVersion fetch = ((ApiVersionsResponseData) body).apiKeys().find(ApiKeys.FETCH.id);
       if (fetch != null) {
@@ -105,7 +114,7 @@ final class BrokerAddresses {
     }
   }
 
-  private void replace(int nodeId, Consumer<String> host, IntConsumer port) {
+  private void replaceAddress(int nodeId, Consumer<String> host, IntConsumer port) {
     if (ports.containsKey(nodeId)) {
       host.accept(HOST);
       port.accept(ports.get(nodeId));

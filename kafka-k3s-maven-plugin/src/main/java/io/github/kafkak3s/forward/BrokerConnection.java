@@ -30,7 +30,10 @@ record BrokerConnection(Optional<SSLContext> tls) {
     if (options.isEmpty()) {
       return new BrokerConnection(Optional.empty());
     }
-    options.put("bootstrap.servers", "localhost:9092"); // AdminClientConfig requires bootstrap.servers, but the value is never used.
+    options.put(
+        "bootstrap.servers",
+        "localhost:9092"); // AdminClientConfig requires bootstrap.servers, but the value is never
+    // used.
     try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
       factory.configure(new AdminClientConfig(options).values());
       return new BrokerConnection(Optional.of(factory.sslContext()));

@@ -45,7 +45,7 @@ public final class Forward {
     // Listen only after all ports are registered, because any response can list all brokers.
     for (ForwardedBroker broker : brokers) {
       if (!broker.open()) {
-        end(brokers, 1);
+        closeAndExit(brokers, 1);
       }
     }
     CompletableFuture.runAsync(() -> {
@@ -53,17 +53,17 @@ public final class Forward {
               .filter(broker -> broker.forward().awaitFirstAttempt())
               .count()
           == 0) {
-        end(brokers, 1);
+        closeAndExit(brokers, 1);
       }
       System.out.println(READY);
     });
     while (System.in.read() >= 0) {
       // Wait for end of input; the parent process sends no data.
     }
-    end(brokers, 0);
+    closeAndExit(brokers, 0);
   }
 
-  private static void end(List<ForwardedBroker> brokers, int exitCode) {
+  private static void closeAndExit(List<ForwardedBroker> brokers, int exitCode) {
     brokers.forEach(broker -> broker.forward().close());
     System.out.flush();
     Runtime.getRuntime().halt(exitCode);

@@ -82,7 +82,7 @@ public final class Baseline {
    * Returns the new baseline text, with one execution's entries replaced by the given findings.
    * Entries of other executions are kept.
    */
-  static String text(String before, String lint, Collection<Finding> findings) {
+  static String renderText(String before, String lint, Collection<Finding> findings) {
     TreeSet<String> entries = new TreeSet<>();
     for (String line : before.split("\n", -1)) {
       Matcher entry = LINE.matcher(line);
@@ -134,7 +134,7 @@ public final class Baseline {
   }
 
   /** Returns a KK0009 finding for each entry that matched nothing. */
-  List<Finding> stale() {
+  List<Finding> staleEntryFindings() {
     Findings findings = new Findings();
     own.forEach((fingerprint, line) -> {
       if (!met.contains(fingerprint)) {

@@ -26,7 +26,7 @@ final class Decisions {
   private final Set<Place> used = new HashSet<>();
 
   /** Returns the override for a rule in the given settings, and marks it as used. */
-  Optional<LintSettings.Decision> about(Rule rule, LintSettings settings) {
+  Optional<LintSettings.Decision> findOverride(Rule rule, LintSettings settings) {
     Optional<LintSettings.Decision> decision = asked
         .computeIfAbsent(settings, any -> new HashMap<>())
         .computeIfAbsent(rule, any -> find(rule, settings));
@@ -40,7 +40,7 @@ final class Decisions {
     Optional<LintSettings.Decision> found = Optional.empty();
     for (Map.Entry<String, LintSettings.Decision> each : settings.rules().entrySet()) {
       boolean isNamed = RuleTable.find(each.getKey())
-          .map(RuleTable.Row::current)
+          .map(RuleTable.Row::currentRule)
           .filter(rule::equals)
           .isPresent();
       if (isNamed && !each.getValue().reason().isBlank()) {
@@ -62,7 +62,7 @@ final class Decisions {
         LintSettings.Decision decision = each.getValue();
         Optional<RuleTable.Row> row = RuleTable.find(name);
         if (row.isEmpty()) {
-          String help = NearestName.hint(name, RuleTable.slugs());
+          String help = NearestName.didYouMeanHint(name, RuleTable.slugs());
           said.add(UNUSED_SUPPRESSION, decision.place(), "no rule is named " + name, help);
         } else if (decision.reason().isBlank()) {
           said.add(
@@ -89,7 +89,7 @@ final class Decisions {
   }
 
   /** Returns findings for invalid and unused overrides. Call after all findings were processed. */
-  List<Finding> faults() {
+  List<Finding> invalidOrUnusedOverrides() {
     Findings faults = new Findings();
     resolve(faults).forEach((place, id) -> {
       if (!used.contains(place)) {

@@ -22,7 +22,7 @@ final class Fingerprint {
   /** Returns the identity of a finding: its object, its path and the fingerprint of its key. */
   static Finding.Identity identity(ObjectFinding found, String key) {
     ObjectFinding named = found.isInOwnFile() ? found : found.canonical();
-    return new Finding.Identity(object(named), pointer(named), of(key));
+    return new Finding.Identity(objectIdOf(named), relativePointerOf(named), of(key));
   }
 
   /** Hashes a key to 32 hexadecimal digits. */
@@ -37,15 +37,15 @@ final class Fingerprint {
   static String key(ObjectFinding found) {
     Place place = found.place();
     String directory = place.file().substring(0, place.file().lastIndexOf('/') + 1);
-    String pointer = pointer(found);
+    String pointer = relativePointerOf(found);
     return String.join(
         "\n",
         found.ruleId(),
         directory,
-        object(found),
+        objectIdOf(found),
         pointer,
         found.about(),
-        value(found, pointer));
+        valueTextOf(found, pointer));
   }
 
   /**
@@ -53,7 +53,7 @@ final class Fingerprint {
    * the source file, even if an overlay renames the object. Falls back to the file name if there is
    * no object.
    */
-  static String object(ObjectFinding found) {
+  static String objectIdOf(ObjectFinding found) {
     if (found.written().isEmpty()) {
       return found.place().file();
     }
@@ -65,7 +65,7 @@ final class Fingerprint {
   }
 
   /** Returns the JSON pointer of a finding, relative to its object. */
-  static String pointer(ObjectFinding found) {
+  static String relativePointerOf(ObjectFinding found) {
     String pointer = found.place().pointer();
     String start = found.written().isPresent() ? found.written().get().node().pointer() : "";
     return pointer.startsWith(start) ? pointer.substring(start.length()) : pointer;
@@ -74,7 +74,7 @@ final class Fingerprint {
   /**
    * Returns the value that a finding points to. For a block scalar, returns only the affected line.
    */
-  static String value(ObjectFinding found, String pointer) {
+  static String valueTextOf(ObjectFinding found, String pointer) {
     // A value set by a patch exists only in the patched object, not in the source object.
     Optional<K8sObject> holder = found
         .written()

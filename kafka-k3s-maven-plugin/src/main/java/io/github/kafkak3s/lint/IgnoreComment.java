@@ -49,7 +49,7 @@ record IgnoreComment(String file, int line, int column, int target, String text)
       int column = 1 + before.codePointCount(0, before.length());
       boolean isAlone = before.isBlank() && end >= 0;
       if (isAlone && line >= target) {
-        target = line + linesToNextOther(text, end + 1);
+        target = line + linesToNextNonComment(text, end + 1);
       }
       // Consecutive comment lines share the same target.
       comments.add(new IgnoreComment(file, line, column, isAlone ? target : line, rest.strip()));
@@ -70,7 +70,7 @@ record IgnoreComment(String file, int line, int column, int target, String text)
   }
 
   /** Returns the number of lines from a comment to the next non-comment line. */
-  private static int linesToNextOther(String text, int start) {
+  private static int linesToNextNonComment(String text, int start) {
     int lines = 1;
     int at = start;
     while (at < text.length()) {

@@ -85,15 +85,15 @@ public record LintReport(
     if (errors + counts.get(Severity.WARNING) + infos == 0) {
       text.append("no findings");
     } else {
-      text.append(counted(errors, "error"));
+      text.append(formatCount(errors, "error"));
       if (errors > 0 && causes < errors) {
-        text.append(" (").append(counted(causes, "cause")).append(')');
+        text.append(" (").append(formatCount(causes, "cause")).append(')');
       }
-      text.append(", ").append(counted(counts.get(Severity.WARNING), "warning"));
-      text.append(", ").append(counted(infos, "info"));
+      text.append(", ").append(formatCount(counts.get(Severity.WARNING), "warning"));
+      text.append(", ").append(formatCount(infos, "info"));
     }
     if (files > 0) {
-      text.append(" in ").append(counted(files, "file"));
+      text.append(" in ").append(formatCount(files, "file"));
     }
     if (suppressed > 0) {
       text.append("; ").append(suppressed).append(" suppressed");
@@ -112,7 +112,7 @@ public record LintReport(
         .count();
   }
 
-  private static String counted(int number, String word) {
+  private static String formatCount(int number, String word) {
     return number + " " + word + (number == 1 ? "" : "s");
   }
 }

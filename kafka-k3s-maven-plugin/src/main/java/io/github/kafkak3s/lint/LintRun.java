@@ -122,7 +122,7 @@ public final class LintRun {
    * Adds fault-tolerance proofs for a bundle's clusters, unless the report already has the maximum
    * number.
    */
-  public void prove(BundleFindings found) {
+  public void addProofs(BundleFindings found) {
     if (proofs.size() < MAX_PROOFS) {
       proofs.addAll(Proof.of(found.subject().bundle(), new StartBlockers(found)::of));
     }
@@ -145,16 +145,16 @@ public final class LintRun {
       if (suppressions.covers(found)) {
         suppressedThere.add(found);
       } else {
-        findings.add(onlyCounts ? found : found.keyed());
+        findings.add(onlyCounts ? found : found.withFingerprintKey());
       }
     }
-    superseded.replaceAll(each -> traced(each, origin).keyed());
+    superseded.replaceAll(each -> traced(each, origin).withFingerprintKey());
     superseded.forEach(suppressions::covers);
     List<Finding> faults = suppressions.faults();
     if (!faults.isEmpty()) {
       ObjectIndex objects = new ObjectIndex(subject.bundle().set());
       for (Finding fault : faults) {
-        findings.add(traced(objects.locate(fault, "", null), origin).keyed());
+        findings.add(traced(objects.locate(fault, "", null), origin).withFingerprintKey());
       }
     }
     return new BundleFindings(subject, findings, suppressedThere, superseded);
@@ -180,9 +180,9 @@ public final class LintRun {
     }
     String directory = bundle.set().directory();
     for (ObjectFinding each : found.findings()) {
-      if (advice.isAbout(each.finding())) {
+      if (advice.isInMultiEnvironmentFile(each.finding())) {
         affected
-            .computeIfAbsent(line(each.finding()), any -> new Affected())
+            .computeIfAbsent(ruleAndLocationKey(each.finding()), any -> new Affected())
             .add(directory.substring(directory.lastIndexOf('/') + 1));
       }
       if (outside.covers(each)) {
@@ -194,13 +194,13 @@ public final class LintRun {
     countCauses();
   }
 
-  private static String line(Finding finding) {
+  private static String ruleAndLocationKey(Finding finding) {
     return finding.rule().id() + "\n" + finding.place();
   }
 
-  private Finding advised(Finding finding) {
-    Affected some = affected.get(line(finding));
-    return some == null ? finding : advice.of(finding, some.first, some.count);
+  private Finding withEnvironmentAdvice(Finding finding) {
+    Affected some = affected.get(ruleAndLocationKey(finding));
+    return some == null ? finding : advice.limitHelpToEnvironments(finding, some.first, some.count);
   }
 
   /**
@@ -234,7 +234,10 @@ public final class LintRun {
         || bundle.set().sharedFiles().containsKey(file)
         || !directory.isEmpty() && !file.startsWith(directory + "/");
     return (isTraced || isShared)
-        && !traced.add(isTraced ? line(finding) + "\n" + finding.message() : found.withoutNames());
+        && !traced.add(
+            isTraced
+                ? ruleAndLocationKey(finding) + "\n" + finding.message()
+                : found.keyIgnoringRenames());
   }
 
   private ObjectFinding traced(ObjectFinding found, Origin origin) {
@@ -242,21 +245,21 @@ public final class LintRun {
       return found;
     }
     OwnOutput compiled = inKafkaYaml(found.finding());
-    String pointer = Fingerprint.pointer(found);
+    String pointer = Fingerprint.relativePointerOf(found);
     Optional<Origin.Source> source = origin.of(new Origin.Value(
         compiled.field(),
         found.about(),
         found.object().get(),
         pointer,
         found.place(),
-        Fingerprint.value(found, pointer)));
+        Fingerprint.valueTextOf(found, pointer)));
     if (source.isEmpty()) {
       return found;
     }
     List<Related> related = new ArrayList<>();
     related.add(new Related(found.place(), "what it compiles to", true));
     related.addAll(found.finding().related());
-    Finding finding = found.finding().at(source.get().place(), related);
+    Finding finding = found.finding().withLocations(source.get().place(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();
     return found.with(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
   }
@@ -267,12 +270,14 @@ public final class LintRun {
 
   /** Adds a finding that does not belong to a bundle. */
   public void add(Finding finding, LintSettings settings) {
-    add(new ObjectFinding(finding, "", Optional.empty(), Optional.empty()).keyed(), settings);
+    add(
+        new ObjectFinding(finding, "", Optional.empty(), Optional.empty()).withFingerprintKey(),
+        settings);
   }
 
   private void add(ObjectFinding found, LintSettings settings) {
     Finding finding = found.finding();
-    Optional<LintSettings.Decision> decision = decisions.about(finding.rule(), settings);
+    Optional<LintSettings.Decision> decision = decisions.findOverride(finding.rule(), settings);
     if (decision.isPresent()) {
       if (decision.get().severity().isEmpty()) {
         suppressed++;
@@ -280,7 +285,7 @@ public final class LintRun {
       }
       finding = finding.withSeverity(decision.get().severity().get());
     }
-    String key = onlyCounts ? "" : numbered(found.key());
+    String key = onlyCounts ? "" : withOccurrenceNumber(found.key());
     if (isForBaseline(finding) && baseline.covers(key)) {
       baselined++;
       return;
@@ -301,7 +306,7 @@ public final class LintRun {
     }
     if (keepsAll || !onlyCounts && remainingCapacity(severity) > 0) {
       kept.computeIfAbsent(severity, any -> new ArrayList<>())
-          .add(finding.identifiedAs(Fingerprint.identity(found, key)));
+          .add(finding.withIdentity(Fingerprint.identity(found, key)));
       onlyCounts = !keepsAll && baseline.isEmpty() && remainingCapacity(Severity.ERROR) == 0;
     }
   }
@@ -325,7 +330,7 @@ public final class LintRun {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);
   }
 
-  private String numbered(String key) {
+  private String withOccurrenceNumber(String key) {
     int times = fingerprints.getOrDefault(key, 0) + 1;
     fingerprints.put(key, times);
     return times == 1 ? key : key + "\n" + times;
@@ -342,7 +347,7 @@ public final class LintRun {
         .flatMap(List::stream)
         .filter(LintRun::isForBaseline)
         .toList();
-    return Baseline.text(before, lint, findings);
+    return Baseline.renderText(before, lint, findings);
   }
 
   /**
@@ -359,14 +364,14 @@ public final class LintRun {
    * Ends a run that covered only some bundles. Unused suppressions are not reported, because other
    * bundles may need them.
    */
-  public LintReport finishPart() {
+  public LintReport finishPartialRun() {
     countCauses();
     List<Finding> worst = new ArrayList<>();
     for (List<Finding> same : kept.values()) {
       worst.addAll(same.subList(0, Math.min(same.size(), MAX_FINDINGS - worst.size())));
     }
     Collections.sort(worst);
-    worst.replaceAll(this::advised);
+    worst.replaceAll(this::withEnvironmentAdvice);
     return new LintReport(
         worst, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
   }
@@ -379,9 +384,9 @@ public final class LintRun {
    */
   public LintReport finish(LintSettings settings) {
     addAll(outside.faults(), settings);
-    addAll(baseline.stale(), settings);
-    addAll(decisions.faults(), settings);
-    return finishPart();
+    addAll(baseline.staleEntryFindings(), settings);
+    addAll(decisions.invalidOrUnusedOverrides(), settings);
+    return finishPartialRun();
   }
 
   private void addAll(List<Finding> faults, LintSettings settings) {

@@ -74,28 +74,31 @@ final class Linter {
     VariableNames names = new VariableNames(subject.bundle());
     Map<String, List<ObjectFinding>> byRule = new LinkedHashMap<>();
     for (Finding fault : subject.faults()) {
-      ofRule(fault.rule(), byRule).add(objects.locate(fault, "", null));
+      findingsOfRule(fault.rule(), byRule).add(objects.locate(fault, "", null));
     }
     for (ListedRule rule : rules) {
       Reporter reporter = new Reporter(rule, subject);
       rule.check().check(subject.bundle(), reporter);
       if (!reporter.builders().isEmpty()) {
-        ofRule(rule.rule(), byRule).addAll(located(reporter.builders(), objects, others, names));
+        findingsOfRule(rule.rule(), byRule)
+            .addAll(locateFindings(reporter.builders(), objects, others, names));
       }
     }
     removeSuperseded(subject, byRule, superseded);
     for (ListedRule rule : rules) {
       List<ObjectFinding> findings = byRule.get(rule.rule().id());
       if (findings != null && findings.size() > 1 && !rule.isPerValue()) {
-        byRule.put(rule.rule().id(), merged(findings));
+        byRule.put(rule.rule().id(), mergePerObject(findings));
       }
     }
-    List<ObjectFinding> all = linked(byRule);
-    if (subject.bundle().isOneNode()) {
+    List<ObjectFinding> all = linkToCauses(byRule);
+    if (subject.bundle().hasOnlySingleNodeClusters()) {
       all.replaceAll(Linter::adjustForSingleNode);
     }
     all.sort(BY_FINDING);
-    return subject.bundle().set().builder().isPresent() ? markKustomizeFindings(subject, all) : all;
+    return subject.bundle().set().findModifyingKustomization().isPresent()
+        ? markKustomizeFindings(subject, all)
+        : all;
   }
 
   /**
@@ -113,7 +116,7 @@ final class Linter {
     Set<String> known = new HashSet<>();
     new Linter(again)
         .check(new LintInput(files, subject.faults()), new ArrayList<>())
-        .forEach(each -> known.add(each.withoutNames()));
+        .forEach(each -> known.add(each.keyIgnoringRenames()));
     String directory = built.set().directory();
     String builder = directory.isEmpty() ? "the kustomization" : directory;
     List<ObjectFinding> named = new ArrayList<>();
@@ -121,8 +124,8 @@ final class Linter {
       named.add(
           each.isInOwnFile()
                   && !FileNames.isKustomization(each.place().file())
-                  && !known.contains(each.withoutNames())
-              ? each.builtBy(builder)
+                  && !known.contains(each.keyIgnoringRenames())
+              ? each.withKustomizationNote(builder)
               : each);
     }
     return named;
@@ -139,11 +142,12 @@ final class Linter {
         : found;
   }
 
-  private static List<ObjectFinding> ofRule(Rule rule, Map<String, List<ObjectFinding>> byRule) {
+  private static List<ObjectFinding> findingsOfRule(
+      Rule rule, Map<String, List<ObjectFinding>> byRule) {
     return byRule.computeIfAbsent(rule.id(), id -> new ArrayList<>());
   }
 
-  private static List<ObjectFinding> located(
+  private static List<ObjectFinding> locateFindings(
       List<Reporter.FindingBuilder> builders,
       ObjectIndex objects,
       UnrelatedWorkloads others,
@@ -175,7 +179,7 @@ final class Linter {
       for (Precedence precedence : rule.precedes()) {
         List<ObjectFinding> others = byRule.getOrDefault(precedence.ruleId(), List.of());
         if (!others.isEmpty() && !findings.isEmpty()) {
-          Set<ObjectFinding> met = overlapping(others, findings, precedence.where(), subject);
+          Set<ObjectFinding> met = findOverlapping(others, findings, precedence.where(), subject);
           others.removeAll(met);
           superseded.addAll(met);
         }
@@ -184,7 +188,7 @@ final class Linter {
   }
 
   /** Returns the findings that overlap with any of the more specific findings in {@code exact}. */
-  private static Set<ObjectFinding> overlapping(
+  private static Set<ObjectFinding> findOverlapping(
       List<ObjectFinding> findings,
       List<ObjectFinding> exact,
       Precedence.Where where,
@@ -216,19 +220,19 @@ final class Linter {
   }
 
   /** Keeps the worst finding per object and attaches the others as related locations. */
-  private static List<ObjectFinding> merged(List<ObjectFinding> findings) {
+  private static List<ObjectFinding> mergePerObject(List<ObjectFinding> findings) {
     Map<Object, List<ObjectFinding>> byObject = new LinkedHashMap<>();
     for (ObjectFinding found : findings) {
       byObject.computeIfAbsent(found.objectKey(), key -> new ArrayList<>()).add(found);
     }
     List<ObjectFinding> merged = new ArrayList<>();
     for (List<ObjectFinding> same : byObject.values()) {
-      merged.add(together(same));
+      merged.add(mergeIntoWorst(same));
     }
     return merged;
   }
 
-  private static ObjectFinding together(List<ObjectFinding> findings) {
+  private static ObjectFinding mergeIntoWorst(List<ObjectFinding> findings) {
     ObjectFinding worst = findings.get(0);
     if (findings.size() == 1) {
       return worst;
@@ -245,14 +249,14 @@ final class Linter {
       }
     }
     Finding finding = worst.finding();
-    return worst.with(finding.at(finding.place(), related)).identifiedBy(first);
+    return worst.with(finding.withLocations(finding.place(), related)).identifiedBy(first);
   }
 
   /**
    * Returns all findings, each linked to the rule that causes it if that rule also reported a
    * finding.
    */
-  private List<ObjectFinding> linked(Map<String, List<ObjectFinding>> byRule) {
+  private List<ObjectFinding> linkToCauses(Map<String, List<ObjectFinding>> byRule) {
     byRule.values().removeIf(List::isEmpty);
     Map<String, String> causes = new HashMap<>();
     for (ListedRule rule : rules) {

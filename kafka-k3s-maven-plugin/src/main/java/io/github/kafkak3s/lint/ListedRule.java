@@ -32,7 +32,7 @@ public record ListedRule(
 
   /** Returns all lint rules, ordered by ID. */
   public static List<ListedRule> all() {
-    return listed(Severity.INFO);
+    return rulesReportingAtLeast(Severity.INFO);
   }
 
   /**
@@ -40,10 +40,10 @@ public record ListedRule(
    * the others saves time, because class loading dominates in a cold JVM.
    */
   public static List<ListedRule> errorRules() {
-    return listed(Severity.ERROR);
+    return rulesReportingAtLeast(Severity.ERROR);
   }
 
-  private static List<ListedRule> listed(Severity least) {
+  private static List<ListedRule> rulesReportingAtLeast(Severity least) {
     List<ListedRule> rules = new ArrayList<>();
     for (RuleTable.Row row : RuleTable.rows()) {
       if (!row.check().isEmpty() && row.maxSeverity().compareTo(least) <= 0) {
@@ -57,7 +57,7 @@ public record ListedRule(
   static ListedRule of(RuleTable.Row row) {
     Map<String, String> more = row.more();
     List<Precedence> precedes = new ArrayList<>();
-    for (String other : words(more, "precedes")) {
+    for (String other : splitValueOf(more, "precedes")) {
       precedes.add(Precedence.parse(other));
     }
     try {
@@ -66,16 +66,18 @@ public record ListedRule(
           row.maxSeverity(),
           more.containsKey("per-value"),
           List.copyOf(precedes),
-          words(more, "follows"),
+          splitValueOf(more, "follows"),
           OwnOutput.of(more),
           (LintRule) Class.forName(PACKAGE + row.check()).getConstructor().newInstance());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
-          "%s names %s, which is not a rule class".formatted(row.rule().page(), row.check()), e);
+          "%s names %s, which is not a rule class"
+              .formatted(row.rule().pageFileName(), row.check()),
+          e);
     }
   }
 
-  private static List<String> words(Map<String, String> more, String key) {
+  private static List<String> splitValueOf(Map<String, String> more, String key) {
     String text = more.get(key);
     return text == null ? List.of() : List.of(text.split(" "));
   }

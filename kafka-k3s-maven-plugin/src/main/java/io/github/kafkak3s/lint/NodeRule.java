@@ -8,7 +8,7 @@ public interface NodeRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.nodes()) {
-      check(node, reporter.on(node.workload().object()));
+      check(node, reporter.forObject(node.workload().object()));
     }
   }
 

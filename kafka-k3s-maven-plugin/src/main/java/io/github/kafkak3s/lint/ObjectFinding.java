@@ -49,7 +49,7 @@ record ObjectFinding(
   }
 
   /** Returns a copy with its fingerprint key computed. */
-  ObjectFinding keyed() {
+  ObjectFinding withFingerprintKey() {
     return new ObjectFinding(
         finding, about, host, object, written, place, first, Fingerprint.key(canonical()));
   }
@@ -85,7 +85,7 @@ record ObjectFinding(
   }
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
-  ObjectFinding builtBy(String kustomization) {
+  ObjectFinding withKustomizationNote(String kustomization) {
     return with(finding.withMessage(finding.message() + BUILT + kustomization));
   }
 
@@ -93,20 +93,21 @@ record ObjectFinding(
    * Returns a deduplication key that consists of the rule, location and message. Object names and
    * namespaces that Kustomize changed are replaced by their original values in the message.
    */
-  String withoutNames() {
+  String keyIgnoringRenames() {
     int end = finding.message().lastIndexOf(BUILT);
     String message = end < 0 ? finding.message() : finding.message().substring(0, end);
     if (object.isPresent()) {
       K8sObject now = object.get();
       K8sObject before = now.written();
-      message = renamed(message, "", now.name(), "", before.name());
-      message = renamed(message, "", now.namespace(), "/", before.namespace());
-      message = renamed(message, ".", now.namespace(), "", before.namespace());
+      message = restoreOriginalName(message, "", now.name(), "", before.name());
+      message = restoreOriginalName(message, "", now.namespace(), "/", before.namespace());
+      message = restoreOriginalName(message, ".", now.namespace(), "", before.namespace());
     }
     return finding.rule().id() + "\n" + finding.place() + "\n" + message;
   }
 
-  private static String renamed(String text, String start, String now, String end, String before) {
+  private static String restoreOriginalName(
+      String text, String start, String now, String end, String before) {
     return now.isEmpty() || now.equals(before)
         ? text
         : text.replace(start + now + end, before.isEmpty() ? "" : start + before + end);
@@ -132,9 +133,9 @@ record ObjectFinding(
   }
 
   /**
-   * Returns the Service name within the finding's host name, if the host has the form {@code
-   * <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string for any
-   * other host.
+   * Returns the Service name within the finding's host name, if the host has the form
+   * {@code <pod>.<service>} or {@code <pod>.<service>.<namespace>.svc…}. Returns an empty string
+   * for any other host.
    */
   Object serviceKey() {
     List<String> labels = List.of(host.split("\\."));

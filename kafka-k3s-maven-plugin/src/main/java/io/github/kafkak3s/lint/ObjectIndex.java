@@ -49,7 +49,7 @@ final class ObjectIndex {
   }
 
   ObjectIndex(ManifestSet manifests) {
-    for (K8sObject object : manifests.written()) {
+    for (K8sObject object : manifests.objectsIncludingUnlisted()) {
       if (isGenerated(object)) {
         addParts(object.node(), object);
       } else {
@@ -90,7 +90,7 @@ final class ObjectIndex {
 
   /** Recursively indexes the keys and values of an object that are defined in other files. */
   private void addParts(YamlNode node, K8sObject object) {
-    add(node.place(), firstPlace(node), object);
+    add(node.place(), locationBeforePatch(node), object);
     for (YamlMap.Entry entry : node.entriesAt()) {
       add(entry.keyPlace(), entry.first().place(), object);
       addParts(entry.value(), object);
@@ -104,7 +104,7 @@ final class ObjectIndex {
    * Returns the original location of a list item that a patch rewrote, or else the node's own
    * location.
    */
-  private static Place firstPlace(YamlNode node) {
+  private static Place locationBeforePatch(YamlNode node) {
     for (YamlMap.Entry entry : node.entriesAt()) {
       Place first = entry.first().place();
       if (entry.first() != entry.key() && entry.key().file().equals(node.file())) {
@@ -155,7 +155,8 @@ final class ObjectIndex {
         kustomization == null ? object.map(K8sObject::written) : Optional.of(kustomization));
     return part == null || part.first().equals(part.place())
         ? found
-        : found.identifiedBy(locate(finding.at(part.first(), List.of()), about, part.object()));
+        : found.identifiedBy(
+            locate(finding.withLocations(part.first(), List.of()), about, part.object()));
   }
 
   /**

@@ -30,7 +30,7 @@ public final class Reporter {
    * Sets the object being checked. This is needed because one patch line may change several
    * objects.
    */
-  Reporter on(K8sObject checked) {
+  Reporter forObject(K8sObject checked) {
     object = checked;
     return this;
   }
@@ -95,7 +95,7 @@ public final class Reporter {
      * Marks a problem that needs a trigger, such as a node drain, to cause harm. It is a warning in
      * hand-written manifests, but an error in generated manifests, which should never have it.
      */
-    public FindingBuilder latent() {
+    public FindingBuilder markLatent() {
       return severity(bundle().context().isGenerated() ? Severity.ERROR : Severity.WARNING);
     }
 
@@ -163,7 +163,7 @@ public final class Reporter {
     }
 
     Finding finding(VariableNames names) {
-      return finding.at(finding.place(), related).withHelp(names.in(help));
+      return finding.withLocations(finding.place(), related).withHelp(names.rewriteHelp(help));
     }
 
     /** Returns the checked object, or null if the rule checks several objects at once. */

@@ -18,13 +18,13 @@ public final class RulePages {
 
   /** Returns the documentation page of a rule, if there is one. */
   public static Optional<String> text(Rule rule) {
-    return RuleTable.find(rule.id()).map(row -> RuleTable.page(row.rule()));
+    return RuleTable.find(rule.id()).map(row -> RuleTable.readPageBody(row.rule()));
   }
 
   /** Returns a page by its file name, such as {@code replace-a-disk.md}. */
   public static Optional<String> text(String file) {
     for (RuleTable.Row row : RuleTable.rows()) {
-      if (row.rule().page().equals(file)) {
+      if (row.rule().pageFileName().equals(file)) {
         return text(row.rule());
       }
     }

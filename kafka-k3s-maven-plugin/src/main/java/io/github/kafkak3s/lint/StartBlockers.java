@@ -37,18 +37,20 @@ final class StartBlockers {
     if (!ids.isEmpty()) {
       return "is not applied (" + String.join(", ", ids) + ")";
     }
-    Set<Workload> stopped = affected(cluster, Set.of(Impact.CANNOT_RUN, Impact.REJECTED), ids);
+    Set<Workload> stopped =
+        findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_RUN, Impact.REJECTED), ids);
     String fate;
     if (!stopped.isEmpty()) {
       fate = mayStart(cluster, stopped)
           ? "starts without " + stopped.iterator().next().object().displayName()
           : "does not start";
-    } else if (!affected(cluster, Set.of(Impact.CANNOT_REPLICATE), ids).isEmpty()) {
+    } else if (!findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_REPLICATE), ids)
+        .isEmpty()) {
       fate = "starts, but followers cannot fetch: it keeps one replica of each partition";
-    } else if (!affected(cluster, Set.of(Impact.NEVER_READY), ids).isEmpty()) {
+    } else if (!findAffectedWorkloads(cluster, Set.of(Impact.NEVER_READY), ids).isEmpty()) {
       fate = "has pods that never become ready";
     } else {
-      affected(cluster, Set.of(Impact.CANNOT_SERVE), ids);
+      findAffectedWorkloads(cluster, Set.of(Impact.CANNOT_SERVE), ids);
 
       fate = "does not serve all of its clients";
     }
@@ -59,11 +61,13 @@ final class StartBlockers {
    * Returns the workloads affected by errors with the given impacts, and adds the errors' rule IDs
    * to {@code ids}.
    */
-  private Set<Workload> affected(KafkaCluster cluster, Set<Impact> impacts, Set<String> ids) {
+  private Set<Workload> findAffectedWorkloads(
+      KafkaCluster cluster, Set<Impact> impacts, Set<String> ids) {
     Set<Workload> affected = new LinkedHashSet<>();
     // Kafka stops when its ZooKeeper stops. If ZooKeeper runs as several workloads, a majority may
     // survive the failure of one workload.
-    List<Workload> zooKeeper = ZooKeeper.usedBy(found.subject().bundle(), cluster.nodes());
+    List<Workload> zooKeeper =
+        ZooKeeper.findWorkloadsUsedBy(found.subject().bundle(), cluster.nodes());
     for (ObjectFinding each : found.findings()) {
       Finding finding = each.finding();
       if (each.object().isPresent()
@@ -71,9 +75,9 @@ final class StartBlockers {
           && impacts.contains(finding.impact())) {
         boolean stopsZooKeeper = zooKeeper.size() == 1
             && finding.impact() == Impact.CANNOT_RUN
-            && needs(zooKeeper.get(0), each.object().get(), finding.impact());
+            && dependsOn(zooKeeper.get(0), each.object().get(), finding.impact());
         for (Workload workload : cluster.workloads()) {
-          if (stopsZooKeeper || needs(workload, each.object().get(), finding.impact())) {
+          if (stopsZooKeeper || dependsOn(workload, each.object().get(), finding.impact())) {
             affected.add(workload);
             ids.add(each.ruleId());
           }
@@ -83,7 +87,7 @@ final class StartBlockers {
     return affected;
   }
 
-  private boolean needs(Workload workload, K8sObject object, Impact impact) {
+  private boolean dependsOn(Workload workload, K8sObject object, Impact impact) {
     if (!Deployer.of(object).isEmpty()) {
       return found.subject().bundle().set().deployers().stream()
           .anyMatch(deployer -> deployer.object().equals(object));
@@ -111,11 +115,14 @@ final class StartBlockers {
   /** Returns whether a majority of controllers and at least one broker can still start. */
   private static boolean mayStart(KafkaCluster cluster, Set<Workload> stopped) {
     List<KafkaNode> controllers = cluster.controllers();
-    return (controllers.isEmpty() || left(controllers, stopped) * 2 > controllers.size())
-        && left(cluster.brokers().isEmpty() ? cluster.nodes() : cluster.brokers(), stopped) > 0;
+    return (controllers.isEmpty()
+            || countRunningNodes(controllers, stopped) * 2 > controllers.size())
+        && countRunningNodes(
+                cluster.brokers().isEmpty() ? cluster.nodes() : cluster.brokers(), stopped)
+            > 0;
   }
 
-  private static long left(List<KafkaNode> nodes, Set<Workload> stopped) {
+  private static long countRunningNodes(List<KafkaNode> nodes, Set<Workload> stopped) {
     return nodes.stream().filter(node -> !stopped.contains(node.workload())).count();
   }
 }

@@ -73,7 +73,7 @@ final class Suppressions {
     // Files that no kustomization lists are not linted, so their suppressions must not be reported
     // as unused.
     set.kustomized().unlisted().forEach(object -> shared.add(object.file()));
-    for (K8sObject object : set.written()) {
+    for (K8sObject object : set.objectsIncludingUnlisted()) {
       addAnnotation(object);
     }
   }
@@ -103,19 +103,19 @@ final class Suppressions {
   }
 
   private void add(Suppression suppression, Set<?> subjects) {
-    Optional<String> fault = fault(suppression);
+    Optional<String> fault = validationError(suppression);
     if (fault.isPresent()) {
-      refuse(suppression.place(), fault.get(), "");
+      reportInvalid(suppression.place(), fault.get(), "");
       return;
     }
     for (String name : suppression.rules()) {
       Optional<RuleTable.Row> row = RuleTable.find(name);
       if (row.isEmpty()) {
-        String hint = NearestName.hint(name, RuleTable.slugs());
-        refuse(suppression.place(), "no rule is named " + name, hint);
+        String hint = NearestName.didYouMeanHint(name, RuleTable.slugs());
+        reportInvalid(suppression.place(), "no rule is named " + name, hint);
         continue;
       }
-      String ruleId = row.get().current().id();
+      String ruleId = row.get().currentRule().id();
       Entry entry = new Entry(ruleId, suppression);
       // Do not report suppressions of retired rules as unused.
       entry.used = row.get().isRetired();
@@ -126,7 +126,7 @@ final class Suppressions {
     }
   }
 
-  private Optional<String> fault(Suppression suppression) {
+  private Optional<String> validationError(Suppression suppression) {
     if (suppression.rules().isEmpty()) {
       return Optional.of("this suppression names no rule and has no effect");
     }
@@ -148,7 +148,7 @@ final class Suppressions {
     return Optional.empty();
   }
 
-  private void refuse(Place place, String message, String hint) {
+  private void reportInvalid(Place place, String message, String hint) {
     String help = hint.isEmpty()
         ? "write # kafka-k3s:ignore <rule> [until=<date>] <reason>, or remove it"
         : hint;

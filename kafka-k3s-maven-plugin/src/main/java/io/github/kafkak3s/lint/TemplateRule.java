@@ -8,7 +8,7 @@ public interface TemplateRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
-      check(node, reporter.on(node.workload().object()));
+      check(node, reporter.forObject(node.workload().object()));
     }
   }
 

@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 /**
  * The objects in a bundle that are unrelated to Kafka. A workload is unrelated if it runs neither
  * Kafka nor Kafka's tools and no Kafka node connects to it. Objects that only unrelated workloads
- * use are also unrelated. Findings about unrelated objects are reported only if marked with {@link
- * Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings that
- * stop ZooKeeper or lose its data.
+ * use are also unrelated. Findings about unrelated objects are reported only if marked with
+ * {@link Reporter.FindingBuilder#affectsKafka}. ZooKeeper counts as unrelated, except for findings
+ * that stop ZooKeeper or lose its data.
  */
 final class UnrelatedWorkloads {
   private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");
@@ -48,13 +48,14 @@ final class UnrelatedWorkloads {
     this.bundle = bundle;
     // All objects of a generated bundle belong to Kafka.
     if (!bundle.context().isGenerated()) {
-      List<ResolvedHost> hosts = hosts();
+      List<ResolvedHost> hosts = hostsThatKafkaConnectsTo();
       Set<K8sObject> ofKafka = new HashSet<>();
       for (Workload workload : bundle.workloads()) {
         addObjects(workload, belongsToKafka(workload, hosts) ? ofKafka : objects);
       }
       objects.removeAll(ofKafka);
-      ZooKeeper.usedBy(bundle, bundle.firstNodes()).forEach(each -> addObjects(each, ofZooKeeper));
+      ZooKeeper.findWorkloadsUsedBy(bundle, bundle.firstNodes())
+          .forEach(each -> addObjects(each, ofZooKeeper));
     }
   }
 
@@ -72,7 +73,7 @@ final class UnrelatedWorkloads {
   }
 
   /** Returns the hosts to which Kafka nodes connect. */
-  private List<ResolvedHost> hosts() {
+  private List<ResolvedHost> hostsThatKafkaConnectsTo() {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
       for (NodeOption option : node.declared().all()) {
@@ -101,7 +102,7 @@ final class UnrelatedWorkloads {
   }
 
   private static boolean hasTools(Container container) {
-    return container.image().kafka().isKnown()
+    return container.image().kafkaImageFamily().isKnown()
         || container.commandLine().stream()
             .flatMap(word -> NOT_PROGRAM.splitAsStream(word.text()))
             .anyMatch(program -> KafkaTool.of(program).isPresent());

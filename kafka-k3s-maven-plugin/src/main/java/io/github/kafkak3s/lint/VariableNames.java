@@ -28,7 +28,7 @@ final class VariableNames {
 
   private static boolean hasVariables(KafkaNode node) {
     return node.isStartedByImage()
-        && node.readFile().isEmpty()
+        && node.propertiesFileInUse().isEmpty()
         && node.unreadFiles().isEmpty();
   }
 
@@ -36,14 +36,16 @@ final class VariableNames {
    * Replaces the property names in a help text with variable names. Arguments of Kafka CLI tools
    * are not changed.
    */
-  String in(String help) {
+  String rewriteHelp(String help) {
     return node.isEmpty() || help.indexOf('.') < 0
         ? help
-        : OPTION.matcher(help).replaceAll(match -> Matcher.quoteReplacement(name(match.group())));
+        : OPTION
+            .matcher(help)
+            .replaceAll(match -> Matcher.quoteReplacement(variableNameOf(match.group())));
   }
 
-  private String name(String option) {
-    Optional<NodeOption> written = node.orElseThrow().declared().explicit(option);
+  private String variableNameOf(String option) {
+    Optional<NodeOption> written = node.orElseThrow().declared().findExplicit(option);
     if (written.isPresent()) {
       // An image may accept two environment variable names for one property, so use the variable
       // that the manifest sets.
@@ -52,7 +54,9 @@ final class VariableNames {
           : option;
     }
     boolean isOption = option.startsWith("listener.name.")
-        || node.orElseThrow().declared().catalogue().broker(option).isPresent();
-    return isOption ? node.orElseThrow().image().variable(option).orElse(option) : option;
+        || node.orElseThrow().declared().catalogue().findBrokerProperty(option).isPresent();
+    return isOption
+        ? node.orElseThrow().image().variableForProperty(option).orElse(option)
+        : option;
   }
 }

@@ -8,7 +8,7 @@ public interface WorkloadRule extends LintRule {
   @Override
   default void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.kafkaWorkloads()) {
-      check(workload, reporter.on(workload.object()));
+      check(workload, reporter.forObject(workload.object()));
     }
   }
 

@@ -41,17 +41,18 @@ public record ExternalAccess(
    *
    * @param routes the routes in the bundle
    */
-  public static List<ExternalAccess> to(ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    return all(bundle, routes, node).stream()
+  public static List<ExternalAccess> findPathsTo(
+      ManifestModel bundle, List<Route> routes, KafkaNode node) {
+    return findAllPaths(bundle, routes, node).stream()
         .filter(each -> each.type() != Type.HTTP_ROUTE)
         .toList();
   }
 
-  /** Returns the access paths of {@link #to} that no NetworkPolicy blocks. */
-  public static List<ExternalAccess> openTo(
+  /** Returns the access paths of {@link #findPathsTo} that no NetworkPolicy blocks. */
+  public static List<ExternalAccess> findUnblockedPathsTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     PolicyView policies = new PolicyView(bundle);
-    return to(bundle, routes, node).stream()
+    return findPathsTo(bundle, routes, node).stream()
         .filter(each -> !policies.blocks(each, node.workload()))
         .toList();
   }
@@ -59,12 +60,12 @@ public record ExternalAccess(
   /** Returns the HTTP routes that target the listeners of a Kafka node. */
   public static List<ExternalAccess> httpRoutesTo(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    return all(bundle, routes, node).stream()
+    return findAllPaths(bundle, routes, node).stream()
         .filter(each -> each.type() == Type.HTTP_ROUTE)
         .toList();
   }
 
-  private static List<ExternalAccess> all(
+  private static List<ExternalAccess> findAllPaths(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     List<ExternalAccess> all = new ArrayList<>();
     for (Service service : bundle.services()) {
@@ -73,13 +74,13 @@ public record ExternalAccess(
           Optional<NodeListener> listener = Ports.resolve(node.workload(), port.target())
               .flatMap(number -> listener(node, number));
           if (listener.isPresent()) {
-            service(service, port, listener.get(), all);
-            routes(routes, service, port, listener.get(), all);
+            addServicePaths(service, port, listener.get(), all);
+            addRoutePaths(routes, service, port, listener.get(), all);
           }
         }
       }
     }
-    host(node, all);
+    addHostPortPaths(node, all);
     return List.copyOf(all);
   }
 
@@ -88,10 +89,10 @@ public record ExternalAccess(
         .filter(listener -> !HostForm.isLoopback(listener.bind().host()));
   }
 
-  private static void service(
+  private static void addServicePaths(
       Service service, Service.Port port, NodeListener listener, List<ExternalAccess> all) {
     if (service.type().equals("NodePort")) {
-      int opened = Ports.number(port.node().textAt("nodePort"));
+      int opened = Ports.parsePort(port.node().textAt("nodePort"));
       all.add(new ExternalAccess(Type.NODE_PORT, service.object(), listener, opened, port.place()));
     }
     if (service.type().equals("LoadBalancer")
@@ -102,7 +103,7 @@ public record ExternalAccess(
     }
   }
 
-  private static void routes(
+  private static void addRoutePaths(
       List<Route> routes,
       Service service,
       Service.Port port,
@@ -110,7 +111,7 @@ public record ExternalAccess(
       List<ExternalAccess> all) {
     for (Route route : routes) {
       for (Route.Target target : route.targets()) {
-        if (target.is(service, port)) {
+        if (target.refersTo(service, port)) {
           Type type = route.isHttp() ? Type.HTTP_ROUTE : Type.ROUTE;
           for (int opened : target.opened()) {
             all.add(new ExternalAccess(type, route.object(), listener, opened, target.place()));
@@ -120,7 +121,7 @@ public record ExternalAccess(
     }
   }
 
-  private static void host(KafkaNode node, List<ExternalAccess> all) {
+  private static void addHostPortPaths(KafkaNode node, List<ExternalAccess> all) {
     K8sObject object = node.workload().object();
     if (node.workload().isOnHostNetwork()) {
       Place place = node.workload().podSpec().at("hostNetwork").place();
@@ -132,10 +133,10 @@ public record ExternalAccess(
       return;
     }
     for (YamlNode each : node.container().node().itemsAt("ports")) {
-      int opened = Ports.number(each.textAt("hostPort"));
+      int opened = Ports.parsePort(each.textAt("hostPort"));
       Optional<NodeListener> listener = opened == 0
           ? Optional.empty()
-          : listener(node, Ports.number(each.textAt("containerPort")));
+          : listener(node, Ports.parsePort(each.textAt("containerPort")));
       if (listener.isPresent()) {
         all.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.place()));
       }

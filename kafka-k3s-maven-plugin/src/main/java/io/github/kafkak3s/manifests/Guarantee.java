@@ -27,7 +27,7 @@ public record Guarantee(Promise promise, Domain domain, int failures, Place plac
     CONTROL;
 
     /** Returns the name used in kafka.yaml and in reports. */
-    public String word() {
+    public String displayName() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
@@ -40,7 +40,7 @@ public record Guarantee(Promise promise, Domain domain, int failures, Place plac
     ZONE;
 
     /** Returns the name used in messages. */
-    public String word() {
+    public String displayName() {
       return name().toLowerCase(Locale.ROOT);
     }
   }

@@ -111,7 +111,8 @@ public record LintContext(
     int agents = -1;
     for (String part : text.split(",", -1)) {
       int equals = part.indexOf('=');
-      int count = equals < 0 ? -1 : Digits.number(part.substring(equals + 1).strip(), 4);
+      int count =
+          equals < 0 ? -1 : Digits.parseOrMinusOne(part.substring(equals + 1).strip(), 4);
       String name = equals < 0 ? "" : part.substring(0, equals).strip();
       if (count < 0) {
         return Optional.empty();

@@ -74,12 +74,12 @@ public record ManifestModel(
     List<NetworkPolicy> policies = new ArrayList<>();
     List<Unresolved> unknowns = new ArrayList<>(reader.unknowns());
     unknowns.addAll(set.kustomized().unresolved());
-    for (K8sObject object : set.distinct()) {
+    for (K8sObject object : set.distinctObjects()) {
       switch (object.kind()) {
         case "Service" -> services.add(Service.of(object));
         case "PodDisruptionBudget" -> budgets.add(DisruptionBudget.of(object));
         case "NetworkPolicy" -> policies.add(NetworkPolicy.of(object));
-        default -> addOperator(object, unknowns);
+        default -> recordIfOperatorResource(object, unknowns);
       }
     }
     unknowns.sort(Comparator.comparing(Unresolved::place));
@@ -93,7 +93,7 @@ public record ManifestModel(
         List.copyOf(services),
         List.copyOf(budgets),
         List.copyOf(policies),
-        TopicCall.read(set, workloads),
+        TopicCall.findInScripts(set, workloads),
         List.copyOf(unknowns),
         dns);
   }
@@ -101,7 +101,7 @@ public record ManifestModel(
   /**
    * Records operator resources and Helm charts as unresolved, since their output is not visible.
    */
-  private static void addOperator(K8sObject object, List<Unresolved> unknowns) {
+  private static void recordIfOperatorResource(K8sObject object, List<Unresolved> unknowns) {
     boolean isOperators = switch (object.kind()) {
       case "Kafka", "KafkaNodePool", "KafkaCluster", "KRaftController" ->
         !object.group().isEmpty();
@@ -116,8 +116,8 @@ public record ManifestModel(
   }
 
   /** Returns whether there is at least one Kafka cluster and every cluster has a single node. */
-  public boolean isOneNode() {
-    return !clusters.isEmpty() && clusters.stream().allMatch(KafkaCluster::isSingle);
+  public boolean hasOnlySingleNodeClusters() {
+    return !clusters.isEmpty() && clusters.stream().allMatch(KafkaCluster::isSingleNode);
   }
 
   /** Returns the workloads that run Kafka, in order. */
@@ -164,7 +164,7 @@ public record ManifestModel(
    */
   public ResolvedHost resolve(String host, KafkaCluster cluster) {
     KafkaNode first = cluster.nodes().get(0);
-    boolean isAlone = cluster.isSingle()
+    boolean isAlone = cluster.isSingleNode()
         && (cluster.voters().isEmpty() || cluster.voters().get().voters().size() == 1);
     return isAlone ? dns.resolve(host, first.pod()) : dns.resolve(host, first.workload());
   }
@@ -223,7 +223,7 @@ public record ManifestModel(
       }
     }
     for (K8sObject object : set.ofKind("ConfigMap")) {
-      scripts.addAll(K8sObject.texts(object.node().at("data")).values());
+      scripts.addAll(K8sObject.toStringMap(object.node().at("data")).values());
     }
     return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, words));
   }
@@ -235,7 +235,7 @@ public record ManifestModel(
   public boolean usesDefaultFactor(KafkaNode broker) {
     return context.isGenerated()
         || broker.declared().flag("auto.create.topics.enable").orElse(true)
-        || Stream.concat(topicCalls().stream(), TopicCall.declared(this).stream())
+        || Stream.concat(topicCalls().stream(), TopicCall.findProvisionedTopics(this).stream())
             .anyMatch(call -> call.factor().isEmpty());
   }
 
@@ -243,7 +243,7 @@ public record ManifestModel(
   public boolean createsTopics() {
     return !set.ofKind("KafkaTopic").isEmpty()
         || hasScriptWith("kafka-topics", "--create")
-        || !TopicCall.declared(this).isEmpty();
+        || !TopicCall.findProvisionedTopics(this).isEmpty();
   }
 
   /**

@@ -49,7 +49,7 @@ public final class PodPlacement {
    * misspelt topology key have no effect and are skipped. A hard spread constraint with such a key
    * is kept, because it prevents all pods from being scheduled.
    */
-  public static List<Separation> separations(Workload workload) {
+  public static List<Separation> separationRulesOf(Workload workload) {
     List<Separation> separations = new ArrayList<>();
     YamlNode spec = workload.podSpec();
     for (YamlNode term : spec.itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
@@ -109,14 +109,14 @@ public final class PodPlacement {
   }
 
   private static boolean areSeparate(KafkaNode one, KafkaNode other, boolean isRequired) {
-    return separates(one, other, isRequired)
-        || separates(other, one, isRequired)
+    return hasRuleSeparating(one, other, isRequired)
+        || hasRuleSeparating(other, one, isRequired)
         || !Collections.disjoint(hostPorts(one), hostPorts(other))
         || !mayTargetSameNode(one.workload(), other.workload());
   }
 
-  private static boolean separates(KafkaNode one, KafkaNode other, boolean isRequired) {
-    for (Separation each : separations(one.workload())) {
+  private static boolean hasRuleSeparating(KafkaNode one, KafkaNode other, boolean isRequired) {
+    for (Separation each : separationRulesOf(one.workload())) {
       if ((each.isRequired() || !isRequired)
           && mayApplyToNamespace(each.node(), one.workload(), other.workload())
           && each.selector().matches(other.workload().podLabels(other.index()))) {
@@ -151,7 +151,7 @@ public final class PodPlacement {
     for (Container container : node.workload().containers()) {
       for (YamlNode port : container.node().itemsAt("ports")) {
         boolean isOfHost = node.workload().isOnHostNetwork();
-        int number = Ports.number(port.textAt(isOfHost ? "containerPort" : "hostPort"));
+        int number = Ports.parsePort(port.textAt(isOfHost ? "containerPort" : "hostPort"));
         if (number > 0) {
           ports.add(number);
         }

@@ -34,7 +34,7 @@ public record PodResources(BigDecimal amount, YamlNode largest) {
       for (Container container : containers) {
         boolean isInit = containers == workload.initContainers()
             && !container.node().textAt("restartPolicy").equals("Always");
-        YamlNode value = value(container, kind, resource);
+        YamlNode value = findResourceValue(container, kind, resource);
         Optional<BigDecimal> amount =
             value == null ? Optional.empty() : Quantity.parse(value.textAt()).map(Quantity::amount);
         if (amount.isEmpty()) {
@@ -61,7 +61,7 @@ public record PodResources(BigDecimal amount, YamlNode largest) {
   }
 
   /** Returns a container's request or limit. A missing request defaults to the limit. */
-  private static YamlNode value(Container container, String kind, String resource) {
+  private static YamlNode findResourceValue(Container container, String kind, String resource) {
     YamlNode value = container.node().at("resources", kind, resource);
     return value == null ? container.node().at("resources", "limits", resource) : value;
   }

@@ -54,14 +54,16 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /** Returns the policy that blocks connections from one workload to a port of another, if any. */
-  public Optional<Block> blocking(Workload source, Workload target, int port) {
-    Optional<Block> ingress = blocking("ingress", target, "TCP", port, Peer.of(source));
-    return ingress.isPresent() ? ingress : blocking("egress", source, "TCP", port, Peer.of(target));
+  public Optional<Block> findBlock(Workload source, Workload target, int port) {
+    Optional<Block> ingress = findBlock("ingress", target, "TCP", port, Peer.of(source));
+    return ingress.isPresent()
+        ? ingress
+        : findBlock("egress", source, "TCP", port, Peer.of(target));
   }
 
   /** Returns the policy that closes a workload's port to all pods of other workloads, if any. */
-  public Optional<Block> blockingOtherPods(Workload target, int port) {
-    return blocking("ingress", target, "TCP", port, Peer.anyExcept(target));
+  public Optional<Block> findBlockForOtherPods(Workload target, int port) {
+    return findBlock("ingress", target, "TCP", port, Peer.anyExcept(target));
   }
 
   /**
@@ -76,19 +78,19 @@ public record PolicyView(ManifestModel bundle) {
     // Traffic through a route comes from a proxy pod, which may be in any namespace. Other external
     // traffic comes from a Kubernetes node or from ServiceLB's pods.
     return access.type() == ExternalAccess.Type.ROUTE
-        ? blockingOtherPods(target, port).isPresent()
-        : blocking("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
+        ? findBlockForOtherPods(target, port).isPresent()
+        : findBlock("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
   }
 
   /** Returns the policy that closes a workload's port to pods on the host network, if any. */
-  public Optional<Block> blockingHostNetwork(Workload target, int port) {
-    return blocking("ingress", target, "TCP", port, Peer.HOST);
+  public Optional<Block> findBlockForHostNetwork(Workload target, int port) {
+    return findBlock("ingress", target, "TCP", port, Peer.HOST);
   }
 
   /** Returns the policy that blocks a workload's access to the cluster DNS, if any. */
-  public Optional<Block> blockingDns(Workload source) {
+  public Optional<Block> findDnsBlock(Workload source) {
     Peer dns = new Peer(Optional.empty(), DNS_NAMESPACE, Optional.empty());
-    return blocking("egress", source, "UDP", DNS_PORT, dns);
+    return findBlock("egress", source, "UDP", DNS_PORT, dns);
   }
 
   /**
@@ -106,7 +108,7 @@ public record PolicyView(ManifestModel bundle) {
    * the policies that select the workload {@code side}. Named ports are resolved against the pod
    * that receives the connection.
    */
-  private Optional<Block> blocking(
+  private Optional<Block> findBlock(
       String direction, Workload side, String protocol, int port, Peer other) {
     boolean isIngress = direction.equals("ingress");
     String peers = isIngress ? "from" : "to";
@@ -116,7 +118,8 @@ public record PolicyView(ManifestModel bundle) {
       if (isIngress ? policy.limitsIngress() : policy.limitsEgress()) {
         first = first == null ? policy : first;
         for (YamlNode rule : policy.object().node().itemsAt("spec", direction)) {
-          if (mayBePort(rule, protocol, port, target) && mayBePeer(rule, peers, policy, other)) {
+          if (mayAllowPort(rule, protocol, port, target)
+              && mayAllowPeer(rule, peers, policy, other)) {
             return Optional.empty();
           }
         }
@@ -127,18 +130,18 @@ public record PolicyView(ManifestModel bundle) {
         : Optional.of(new Block(first, direction));
   }
 
-  private static boolean mayBePort(
+  private static boolean mayAllowPort(
       YamlNode rule, String protocol, int port, Optional<Workload> target) {
     List<YamlNode> ports = rule.itemsAt("ports");
     for (YamlNode each : ports) {
-      if (isPort(each, protocol, port, target)) {
+      if (matchesPort(each, protocol, port, target)) {
         return true;
       }
     }
     return ports.isEmpty();
   }
 
-  private static boolean isPort(
+  private static boolean matchesPort(
       YamlNode written, String protocol, int port, Optional<Workload> target) {
     String protocolOrDefault = written.textAt("protocol");
     if (!(protocolOrDefault.isEmpty() ? "TCP" : protocolOrDefault).equals(protocol)) {
@@ -148,15 +151,15 @@ public record PolicyView(ManifestModel bundle) {
     if (text.isEmpty()) {
       return true;
     }
-    int first = Ports.number(text);
-    int last = Math.max(first, Ports.number(written.textAt("endPort")));
+    int first = Ports.parsePort(text);
+    int last = Math.max(first, Ports.parsePort(written.textAt("endPort")));
     if (first > 0) {
       return first <= port && port <= last;
     }
     return target.isEmpty() || Ports.resolve(target.get(), text).equals(Optional.of(port));
   }
 
-  private boolean mayBePeer(YamlNode rule, String field, NetworkPolicy policy, Peer other) {
+  private boolean mayAllowPeer(YamlNode rule, String field, NetworkPolicy policy, Peer other) {
     List<YamlNode> peers = rule.itemsAt(field);
     for (YamlNode peer : peers) {
       if (peer.at("ipBlock") != null || maySelect(peer, policy.object().namespace(), other)) {
@@ -182,11 +185,11 @@ public record PolicyView(ManifestModel bundle) {
       // A policy without a namespace is unlikely to be applied to kube-system.
       boolean isThere = peer.at("namespaceSelector") == null
           ? namespace.equals(other.namespace())
-          : mayBeNamespace(peer, namespace, other.namespace());
+          : maySelectNamespace(peer, namespace, other.namespace());
       return isThere && (pods == null || Selector.of(pods).matches(DNS_LABELS));
     }
     Workload workload = other.workload().get();
-    return mayBeNamespace(peer, namespace, workload.object().namespace())
+    return maySelectNamespace(peer, namespace, workload.object().namespace())
         && (pods == null || workload.isSelectedBy(Selector.of(pods)));
   }
 
@@ -209,7 +212,7 @@ public record PolicyView(ManifestModel bundle) {
    *
    * @param own the namespace of the policy
    */
-  private boolean mayBeNamespace(YamlNode peer, String own, String namespace) {
+  private boolean maySelectNamespace(YamlNode peer, String own, String namespace) {
     YamlNode written = peer.at("namespaceSelector");
     if (written == null) {
       return K8sObject.maybeSameNamespace(own, namespace);

@@ -52,16 +52,16 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    */
   public record Target(
       String namespace, String service, String port, List<Integer> opened, Place place) {
-    boolean is(Service given, Service.Port of) {
+    boolean refersTo(Service given, Service.Port of) {
       return service.equals(given.name())
           && K8sObject.maybeSameNamespace(namespace, given.object().namespace())
           && (port.equals(of.name()) && !port.isEmpty()
-              || Ports.number(port) == of.port() && of.port() > 0);
+              || Ports.parsePort(port) == of.port() && of.port() > 0);
     }
   }
 
   /** Returns the routes of a bundle, in order. */
-  public static List<Route> all(ManifestModel bundle) {
+  public static List<Route> findAll(ManifestModel bundle) {
     List<Route> routes = new ArrayList<>();
     for (K8sObject object : bundle.set().objects()) {
       boolean isHttp = HTTP.contains(object.kind());
@@ -71,7 +71,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
             isHttp && !isPassthrough(object),
             targets(object, opened(object, bundle.set()))));
       } else if (object.is("ConfigMap")) {
-        ofNginx(object).ifPresent(routes::add);
+        parseNginxTcpServices(object).ifPresent(routes::add);
       }
     }
     return List.copyOf(routes);
@@ -102,14 +102,14 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   private static List<Integer> opened(K8sObject route, ManifestSet set) {
     List<Integer> ports = new ArrayList<>();
     for (YamlNode entryPoint : route.node().itemsAt("spec", "entryPoints")) {
-      ports.add(ofTraefik(entryPoint.textAt(), set));
+      ports.add(traefikEntryPointPort(entryPoint.textAt(), set));
     }
     for (YamlNode parent : route.node().itemsAt("spec", "parentRefs")) {
       String section = parent.textAt("sectionName");
       List<Integer> own = set
           .find(
               "Gateway",
-              first(parent.textAt("namespace"), route.namespace()),
+              firstNonEmpty(parent.textAt("namespace"), route.namespace()),
               parent.textAt("name"))
           .stream()
           // Skip Traefik Gateways, because they list Traefik's container ports rather than the
@@ -117,7 +117,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
           .filter(gateway -> !gateway.node().textAt("spec", "gatewayClassName").contains("traefik"))
           .flatMap(gateway -> gateway.node().itemsAt("spec", "listeners").stream())
           .filter(listener -> section.isEmpty() || section.equals(listener.textAt("name")))
-          .map(listener -> Ports.number(listener.textAt("port")))
+          .map(listener -> Ports.parsePort(listener.textAt("port")))
           .toList();
       ports.addAll(own.isEmpty() ? List.of(0) : own);
     }
@@ -131,7 +131,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   /**
    * Returns the exposed port of a Traefik entry point, from the values of the K3s Traefik chart.
    */
-  private static int ofTraefik(String entryPoint, ManifestSet set) {
+  private static int traefikEntryPointPort(String entryPoint, ManifestSet set) {
     int port = TRAEFIK.getOrDefault(entryPoint, 0);
     for (K8sObject object : set.objects()) {
       if (object.name().equals("traefik") && object.kind().startsWith("Helm")) {
@@ -142,7 +142,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
                 new Findings())
             .orElse(null);
         String exposed = values == null ? "0" : values.textAt("ports", entryPoint, "exposedPort");
-        port = exposed.isEmpty() ? port : Ports.number(exposed);
+        port = exposed.isEmpty() ? port : Ports.parsePort(exposed);
       }
     }
     return port;
@@ -165,9 +165,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     List<Target> targets = new ArrayList<>();
     for (YamlNode each : named) {
       targets.add(new Target(
-          first(each.textAt("namespace"), object.namespace()),
-          first(each.textAt("name"), each.textAt("serviceName")),
-          first(
+          firstNonEmpty(each.textAt("namespace"), object.namespace()),
+          firstNonEmpty(each.textAt("name"), each.textAt("serviceName")),
+          firstNonEmpty(
               each.textAt("port"),
               each.textAt("port", "number"),
               each.textAt("port", "name"),
@@ -178,7 +178,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return List.copyOf(targets);
   }
 
-  private static String first(String... texts) {
+  private static String firstNonEmpty(String... texts) {
     for (String text : texts) {
       if (!text.isEmpty()) {
         return text;
@@ -187,10 +187,10 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return "";
   }
 
-  private static Optional<Route> ofNginx(K8sObject object) {
+  private static Optional<Route> parseNginxTcpServices(K8sObject object) {
     List<Target> targets = new ArrayList<>();
     for (YamlMap.Entry entry : object.node().entriesAt("data")) {
-      int opened = Ports.number(entry.name());
+      int opened = Ports.parsePort(entry.name());
       if (opened > 0) {
         Matcher to = NGINX.matcher(entry.value().textAt().trim());
         if (to.matches()) {

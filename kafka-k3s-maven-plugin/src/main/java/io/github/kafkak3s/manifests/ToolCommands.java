@@ -53,7 +53,7 @@ public record ToolCommands(
         .filter(each -> each.startsWith(pod + "."))
         .findFirst()
         .or(() -> secured.stream().findFirst())
-        .orElseGet(() -> bootstrap(cluster));
+        .orElseGet(() -> bootstrapServiceAddress(cluster));
     return new ToolCommands(
         node.workload().object().namespace(),
         pod,
@@ -77,7 +77,7 @@ public record ToolCommands(
         .orElse(List.of());
   }
 
-  private static String bootstrap(ManifestModel cluster) {
+  private static String bootstrapServiceAddress(ManifestModel cluster) {
     return cluster.services().stream()
         .filter(service -> service.name().endsWith("-bootstrap"))
         .findFirst()
@@ -91,7 +91,7 @@ public record ToolCommands(
   }
 
   /** Returns a copy whose commands also work with the given older Kafka release. */
-  public ToolCommands since(KafkaRelease older) {
+  public ToolCommands compatibleWith(KafkaRelease older) {
     return new ToolCommands(
         namespace,
         pod,
@@ -105,7 +105,7 @@ public record ToolCommands(
    * Returns the value for {@code --bootstrap-server}, followed by the client config argument if
    * needed.
    */
-  public String connection(String tool) {
+  public String connectionArguments(String tool) {
     String option =
         tool.equals("kafka-cluster") && !hasCommandConfig ? "--config" : "--command-config";
     return isSecured ? server + " " + option + " " + CLIENT : server;
@@ -114,14 +114,14 @@ public record ToolCommands(
   /**
    * Returns the command line for a tool, for example {@code run("kafka-topics", "", "--describe")}.
    */
-  public String run(String tool, String verb, String arguments) {
+  public String buildCommandLine(String tool, String verb, String arguments) {
     return "kubectl -n %s exec %s -c kafka -- %s%s --bootstrap-server %s %s"
         .formatted(
             namespace,
             pod,
-            image.tool(tool),
+            image.toolPath(tool),
             verb.isEmpty() ? "" : " " + verb,
-            connection(tool),
+            connectionArguments(tool),
             arguments);
   }
 }

@@ -48,13 +48,14 @@ public record TopicCall(
 
   /** Returns the topic-level {@code min.insync.replicas}, if the command sets it. */
   public Optional<Long> minIsr() {
-    return option("min.insync.replicas");
+    return numericConfigValue("min.insync.replicas");
   }
 
   /** Returns the numeric value that the command sets for a topic config property, if any. */
-  public Optional<Long> option(String name) {
+  public Optional<Long> numericConfigValue(String name) {
     return text.contains(name)
-        ? number(Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "=(-?\\d{1,18})\\b"), text)
+        ? extractNumber(
+            Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "=(-?\\d{1,18})\\b"), text)
         : Optional.empty();
   }
 
@@ -70,13 +71,18 @@ public record TopicCall(
   }
 
   /** Finds the topic creation commands in container commands and mounted scripts. */
-  static List<TopicCall> read(ManifestSet set, List<Workload> workloads) {
+  static List<TopicCall> findInScripts(ManifestSet set, List<Workload> workloads) {
     List<TopicCall> calls = new ArrayList<>();
     for (Workload workload : workloads) {
-      for (Command command : ContainerScript.calls(set, workload, TOOL, "--create")) {
+      for (Command command :
+          ContainerScript.findCommandsContaining(set, workload, TOOL, "--create")) {
         String text = command.text();
         calls.add(new TopicCall(
-            workload.object(), text, command.place(), number(PARTITIONS, text), factor(text)));
+            workload.object(),
+            text,
+            command.place(),
+            extractNumber(PARTITIONS, text),
+            factor(text)));
       }
     }
     return List.copyOf(calls);
@@ -86,15 +92,15 @@ public record TopicCall(
     Matcher assigned = ASSIGNMENT.matcher(text);
     return assigned.find()
         ? Optional.of((long) assigned.group(1).split(":").length)
-        : number(FACTOR, text);
+        : extractNumber(FACTOR, text);
   }
 
   /**
-   * Returns the topics that the provisioner creates, each represented as an equivalent {@code
-   * kafka-topics} call. The source location of each call is the topic's line in {@code
-   * cluster.state}.
+   * Returns the topics that the provisioner creates, each represented as an equivalent
+   * {@code kafka-topics} call. The source location of each call is the topic's line in
+   * {@code cluster.state}.
    */
-  public static List<TopicCall> declared(ManifestModel bundle) {
+  public static List<TopicCall> findProvisionedTopics(ManifestModel bundle) {
     List<TopicCall> calls = new ArrayList<>();
     for (K8sObject map : bundle.set().ofKind("ConfigMap")) {
       if (map.node().at("data", "cluster.state") instanceof YamlScalar state) {
@@ -105,8 +111,8 @@ public record TopicCall(
                 map,
                 "--" + lines[i],
                 state.placeOfLine(i + 1),
-                number(DECLARED_PARTITIONS, lines[i]),
-                number(DECLARED_FACTOR, lines[i])));
+                extractNumber(DECLARED_PARTITIONS, lines[i]),
+                extractNumber(DECLARED_FACTOR, lines[i])));
           }
         }
       }
@@ -114,7 +120,7 @@ public record TopicCall(
     return List.copyOf(calls);
   }
 
-  private static Optional<Long> number(Pattern option, String text) {
+  private static Optional<Long> extractNumber(Pattern option, String text) {
     Matcher matcher = option.matcher(text);
     return matcher.find() ? Optional.of(Long.valueOf(matcher.group(1))) : Optional.empty();
   }

@@ -22,7 +22,7 @@ public final class ZooKeeper {
   }
 
   /** Returns the workloads that {@code zookeeper.connect} of the given Kafka nodes refers to. */
-  public static List<Workload> usedBy(ManifestModel bundle, List<KafkaNode> nodes) {
+  public static List<Workload> findWorkloadsUsedBy(ManifestModel bundle, List<KafkaNode> nodes) {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : nodes) {
       for (String server : node.declared().list("zookeeper.connect").orElse(List.of())) {

@@ -33,9 +33,9 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
       String goal, boolean isSkipped, File outputDirectory, Work<CompileStep> work)
       throws MojoExecutionException, MojoFailureException {
     forEachModule(goal, isSkipped, module -> {
-      CompileStep step = step(module, outputDirectory);
+      CompileStep step = createCompileStep(module, outputDirectory);
       if (!belongsToOtherModule(step)) {
-        work.on(step);
+        work.runOn(step);
       }
     });
   }
@@ -46,7 +46,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    * has manifests.
    */
   final boolean belongsToOtherModule(CompileStep step) {
-    Optional<String> owner = step.owner();
+    Optional<String> owner = step.findOwningModule();
     if (owner.isPresent()) {
       String goal = step.module().execution().getGoal();
       getLog()
@@ -60,7 +60,7 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
    *
    * @param outputDirectory the {@code outputDirectory} parameter, or null for the default
    */
-  final CompileStep step(BuildModule module, File outputDirectory) {
+  final CompileStep createCompileStep(BuildModule module, File outputDirectory) {
     return new CompileStep(module, file, outputDirectory, environment);
   }
 }

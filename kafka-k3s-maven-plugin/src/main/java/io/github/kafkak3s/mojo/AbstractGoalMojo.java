@@ -40,7 +40,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
 
   /** An action that a goal performs on a module, a kafka.yaml or a lint task. */
   interface Work<T> {
-    void on(T subject) throws MojoExecutionException, MojoFailureException;
+    void runOn(T subject) throws MojoExecutionException, MojoFailureException;
   }
 
   /**
@@ -123,7 +123,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
     List<ModuleCall> calls = moduleCalls();
     if (calls.isEmpty() || calls.size() == 1 && calls.get(0).isCurrentInvocation(called)) {
       if (!isSkipped(goal, goal, isGoalSkipped)) {
-        work.on(called);
+        work.runOn(called);
       }
       return;
     }
@@ -159,11 +159,11 @@ abstract class AbstractGoalMojo extends AbstractMojo {
       throws MojoExecutionException, MojoFailureException {
     boolean isSkippedHere = isGoalSkipped.test(type.cast(this));
     if (manifests != null && !skip && !isSkippedHere) {
-      work.on(module());
+      work.runOn(module());
     } else if (manifests != null
         && session.getUserProperties().containsKey("kafka-k3s.manifests")) {
       if (!isSkippedInAllModules(goal, type, isGoalSkipped)) {
-        work.on(module());
+        work.runOn(module());
       }
     } else {
       forEachModule(goal, isSkippedHere, work);
@@ -183,7 +183,7 @@ abstract class AbstractGoalMojo extends AbstractMojo {
 
   private MojoExecution executionOf(ModuleCall call) {
     return module()
-        .of(call.project())
+        .forProject(call.project())
         .pom()
         .execution(execution.getMojoDescriptor(), call.executionId());
   }

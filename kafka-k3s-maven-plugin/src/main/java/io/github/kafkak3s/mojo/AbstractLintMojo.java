@@ -50,7 +50,7 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
       return Optional.empty();
     }
     ProjectPaths paths = module.paths();
-    Path atRoot = paths.root().resolve(paths.name(baseline.toPath()));
+    Path atRoot = paths.root().resolve(paths.relativeToProject(baseline.toPath()));
     return Optional.of(!baseline.exists() && Files.exists(atRoot) ? atRoot : baseline.toPath());
   }
 }

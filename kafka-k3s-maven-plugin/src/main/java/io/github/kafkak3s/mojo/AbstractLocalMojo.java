@@ -104,16 +104,16 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     LocalSettings settings = new LocalSettings(
         step.module().executionDirectory().resolve(directory),
         LocalSettings.Addressing.OWN_PORTS,
-        Parameters.heap("local.heap", localHeap),
+        Parameters.parseHeapSize("local.heap", localHeap),
         localNodes != null,
-        ports(localPort));
-    Duration limit = Parameters.seconds("local.timeout", localTimeout);
+        parseFixedPorts(localPort));
+    Duration limit = Parameters.parseSeconds("local.timeout", localTimeout);
     KafkaJars kafka = KafkaJarsResolver.of(repositorySystem, step.module(), file, null)
         .resolve(cluster.release(getLog()), getLog());
     try {
       LocalCluster local =
           LocalCluster.prepare(cluster.bundle(), cluster.cluster(), kafka, settings);
-      describe(cluster, local, kafka.release().version());
+      logClusterSummary(cluster, local, kafka.release().version());
       LocalBrokers brokers = LocalBrokers.start(
           cluster.bundle(), local, settings.directory(), limit, localRestart, getLog());
       local.bootstrapServers().forEach((listener, all) -> getLog().info(listener + ": " + all));
@@ -132,7 +132,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   /** Logs the cluster being started and how it differs from the manifests. */
-  private void describe(RunnableCluster cluster, LocalCluster local, String version) {
+  private void logClusterSummary(RunnableCluster cluster, LocalCluster local, String version) {
     Log log = getLog();
     int size = local.pods().size();
     int all = cluster.cluster().nodes().size();
@@ -148,7 +148,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   /** Parses {@code kafka-k3s.local.port}. Returns empty if it is not set. */
-  static Optional<FixedPorts> ports(String text) throws MojoFailureException {
+  static Optional<FixedPorts> parseFixedPorts(String text) throws MojoFailureException {
     if (text == null) {
       return Optional.empty();
     }
@@ -162,7 +162,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private static RunnableCluster singleCluster(CompileStep step, Compilation compilation)
       throws MojoFailureException {
     step.requireSingleEnvironment(compilation);
-    List<RunnableCluster> clusters = RunnableCluster.compiled(step, compilation, Optional.empty());
+    List<RunnableCluster> clusters =
+        RunnableCluster.fromCompilation(step, compilation, Optional.empty());
     if (clusters.size() != 1) {
       throw new MojoFailureException(step.displayFile() + " has " + clusters.size()
           + " clusters, but only one can be started: "

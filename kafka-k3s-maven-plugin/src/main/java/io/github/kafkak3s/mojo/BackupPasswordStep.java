@@ -25,15 +25,16 @@ record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirec
     try {
       write(directory, cluster.backup().orElseThrow());
     } catch (IOException e) {
-      failures.add("Cannot write the backup password to " + shown + ": " + YamlSource.reason(e));
+      failures.add(
+          "Cannot write the backup password to " + shown + ": " + YamlSource.describeError(e));
     }
   }
 
   private void write(Path directory, Backup backup) throws IOException {
     Log log = module.log();
     BackupPassword password = new BackupPassword(cluster, directory);
-    String file =
-        RepairCommand.quoted(module.paths().displayPath(directory.resolve(password.fileName())));
+    String file = RepairCommand.quoteIfNeeded(
+        module.paths().displayPath(directory.resolve(password.fileName())));
     if (password.exists()) {
       log.info("Kept the backup password in " + file);
     } else if (backup.restore().isPresent()) {
@@ -50,7 +51,7 @@ record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirec
     }
     backup
         .spec()
-        .given(BackupSpec.SECRET)
+        .optionalValue(BackupSpec.SECRET)
         .ifPresent(name -> log.info("Create the Secret " + name + " yourself, with the storage"
             + " credentials: see mvn kafka-k3s:explain -Dpage=backup"));
   }

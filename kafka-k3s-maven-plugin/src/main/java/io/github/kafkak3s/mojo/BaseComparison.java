@@ -27,7 +27,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
       if (server.isCiBuild()) {
         String problem =
             "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
-        step.log().warn(notCompared("the deployed commit", problem));
+        step.log().warn(comparisonSkippedMessage("the deployed commit", problem));
       }
       return;
     }
@@ -35,7 +35,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
     ChangedFiles difference =
         ChangedFiles.of(step.outputDirectory(), revision, server.historyAdvice());
     if (!difference.problem().isEmpty()) {
-      String message = notCompared(revision, difference.problem());
+      String message = comparisonSkippedMessage(revision, difference.problem());
       if (named.isPresent()) {
         throw new MojoFailureException(message);
       }
@@ -45,7 +45,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
     }
   }
 
-  private String notCompared(String commit, String problem) {
+  private String comparisonSkippedMessage(String commit, String problem) {
     return "%s is not compared with %s, so a change that stops Kafka is not found: %s"
         .formatted(step.displayOutput(), commit, problem);
   }
@@ -59,7 +59,7 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
         step.committed().withFiles(revision + ":" + step.displayOutput(), difference.before());
     step.compare(deployed, compilation, Set.of(), findings);
     try {
-      new Console(step.module(), new FindingText("", deployed::source))
+      new Console(step.module(), new FindingText("", deployed::readByDisplayName))
           .failOnErrors(step.outputName(), findings);
     } catch (MojoFailureException e) {
       throw new MojoFailureException(

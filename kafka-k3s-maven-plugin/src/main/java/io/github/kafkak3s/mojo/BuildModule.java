@@ -25,7 +25,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   private static final Pattern PAGE = Pattern.compile("\\bdocs/([a-z0-9-]+)\\.md\\b");
 
   /** Returns another module of the same build. */
-  BuildModule of(MavenProject other) {
+  BuildModule forProject(MavenProject other) {
     return new BuildModule(log, session, other, execution);
   }
 
@@ -67,7 +67,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * is empty for the first execution.
    */
   String executionName() {
-    return pom().directory(execution.getGoal(), execution.getExecutionId());
+    return pom().executionSubdirectory(execution.getGoal(), execution.getExecutionId());
   }
 
   /**
@@ -100,7 +100,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   File secretsDirectory() {
     String property = "kafka-k3s.secretsDirectory";
     return pom()
-        .text(execution.getExecutionId(), "secretsDirectory")
+        .parameterValue(execution.getExecutionId(), "secretsDirectory")
         .or(() -> Optional.ofNullable(session.getUserProperties().getProperty(property)))
         .or(() -> Optional.ofNullable(project.getProperties().getProperty(property)))
         .map(path -> paths().base().resolve(path).toFile())
@@ -108,7 +108,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /** Resolves {@code kafka-k3s.manifests}, and fails if the path does not exist. */
-  Path manifests(File named) throws MojoFailureException {
+  Path resolveManifestsPath(File named) throws MojoFailureException {
     Path path = named.toPath().toAbsolutePath().normalize();
     if (!Files.exists(path)) {
       throw new MojoFailureException(
@@ -122,21 +122,21 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /** Returns the command that prints a rule's documentation. */
-  String explain(String ruleId) {
-    return command("explain", Map.of("rule", ruleId));
+  String explainRuleCommand(String ruleId) {
+    return mavenCommand("explain", Map.of("rule", ruleId));
   }
 
   /**
    * Returns an {@code explain} command for each documentation page that a help text mentions by its
    * path, such as {@code docs/running.md}.
    */
-  List<String> explainPages(String text, Map<String, String> options) {
+  List<String> explainPageCommands(String text, Map<String, String> options) {
     return PAGE.matcher(text)
         .results()
         .map(page -> {
           Map<String, String> all = new LinkedHashMap<>(Map.of("page", page.group(1)));
           all.putAll(options);
-          return command("explain", all);
+          return mavenCommand("explain", all);
         })
         .distinct()
         .toList();
@@ -155,7 +155,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     options.put(PROPERTIES + option, "true");
     // Include the execution id, because a plain command ignores the execution's configuration.
     boolean isOfPom = !isCommandLineInvocation() && execution.getGoal().equals(goal);
-    return command(isOfPom ? goal + "@" + execution.getExecutionId() : goal, options);
+    return mavenCommand(isOfPom ? goal + "@" + execution.getExecutionId() : goal, options);
   }
 
   /**
@@ -164,7 +164,7 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    */
   String qualifyCommands(String help) {
     return GOAL.matcher(help)
-        .replaceAll(goal -> Matcher.quoteReplacement(command(goal.group(1), Map.of())));
+        .replaceAll(goal -> Matcher.quoteReplacement(mavenCommand(goal.group(1), Map.of())));
   }
 
   /** Returns a copy of a finding whose help has commands that work for this module. */
@@ -173,8 +173,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /** Returns a shell command that runs a goal for this module. */
-  String command(String goal, Map<String, String> options) {
-    return RepairCommand.call(
+  String mavenCommand(String goal, Map<String, String> options) {
+    return RepairCommand.buildMavenCommand(
         Path.of(System.getProperty("user.dir")), project, plugin(), goal, options);
   }
 }

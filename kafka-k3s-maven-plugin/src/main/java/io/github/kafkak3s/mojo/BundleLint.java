@@ -37,7 +37,7 @@ final class BundleLint {
   private final OptionCatalogues catalogues = new OptionCatalogues();
   private final Map<String, String> texts = new HashMap<>();
 
-  private record Linted(BundleFindings findings, LintSettings settings) {}
+  private record Linted(BundleFindings findings, LintSettings applyFailOnOverride) {}
 
   /**
    * Starts a lint run. If {@code proves} is true, also computes which failures each cluster
@@ -66,14 +66,14 @@ final class BundleLint {
 
   /** Lints existing manifests. Returns the settings to apply to any other findings. */
   LintSettings lint(List<ManifestSource> sources) {
-    LintSettings settings = settings(LintSettings.DEFAULT);
+    LintSettings settings = applyFailOnOverride(LintSettings.DEFAULT);
     SiblingBundles neighbours = new SiblingBundles(sources);
-    OrderedParallel.each(
+    OrderedParallel.mapInOrder(
         sources,
         MIN_PARALLEL,
         source -> {
           Findings faults = new Findings();
-          ManifestSet set = neighbours.complete(source.read(faults));
+          ManifestSet set = neighbours.withRelatedObjects(source.read(faults));
           return lintBundle(set, LintContext.NONE, faults, Origin.ITSELF, settings);
         },
         this::add);
@@ -96,10 +96,10 @@ final class BundleLint {
     run.setAdvice(new EnvironmentAdvice(fileName, compilation.environments()));
     LintSettings last = LintSettings.DEFAULT;
     for (Bundle bundle : compilation.bundles()) {
-      last = settings(
+      last = applyFailOnOverride(
           LintContexts.settings(compilation.files().get(bundle.directory()).spec()));
     }
-    OrderedParallel.each(
+    OrderedParallel.mapInOrder(
         compilation.bundles(),
         MIN_PARALLEL,
         bundle -> {
@@ -111,8 +111,8 @@ final class BundleLint {
               ManifestSet.of(bundle, outputName + "/" + bundle.directory(), faults),
               kept == null ? context : context.withMinIsr(kept),
               faults,
-              LintContexts.origin(compilation, bundle, outputName),
-              settings(LintContexts.settings(file.spec())));
+              LintContexts.createOriginMapping(compilation, bundle, outputName),
+              applyFailOnOverride(LintContexts.settings(file.spec())));
         },
         linted -> {
           texts.putAll(linted.findings().subject().bundle().set().texts());
@@ -129,13 +129,13 @@ final class BundleLint {
   }
 
   private void add(Linted linted) {
-    run.add(linted.findings(), linted.settings());
+    run.add(linted.findings(), linted.applyFailOnOverride());
     if (proves) {
-      run.prove(linted.findings());
+      run.addProofs(linted.findings());
     }
   }
 
-  private LintSettings settings(LintSettings said) {
+  private LintSettings applyFailOnOverride(LintSettings said) {
     return options.failOn().map(said::failingOn).orElse(said);
   }
 }

@@ -74,14 +74,14 @@ public final class CheckMojo extends AbstractClusterMojo {
   }
 
   private void compare(CompileStep step, Compilation compilation) throws MojoFailureException {
-    Comparison comparison = step.comparison(compilation);
+    Comparison comparison = step.compareWithOutputDirectory(compilation);
     if (comparison.isClean()) {
       getLog().info(step.displayOutput() + " is up to date with " + step.displayFile());
       new BaseComparison(step, Optional.ofNullable(base), new BaseCommit(variables))
           .compare(compilation);
       return;
     }
-    List<Item> drift = comparison.drift();
+    List<Item> drift = comparison.driftedFiles();
     for (Item item : drift.subList(0, Math.min(LISTED_FILES, drift.size()))) {
       getLog().error(step.paths().displayPath(item.path()) + " " + item.state().description());
     }
@@ -89,17 +89,17 @@ public final class CheckMojo extends AbstractClusterMojo {
       getLog().error("… and " + (drift.size() - LISTED_FILES) + " more");
     }
     step.store().diff(comparison, DIFF_LINES).forEach(getLog()::error);
-    List<String> fields =
-        EditedManifests.fields(step.outputName(), step.paths().prefix(), compilation, drift);
+    List<String> fields = EditedManifests.findEditedFields(
+        step.outputName(), step.paths().prefix(), compilation, drift);
     throw new MojoFailureException(
-        summary(step, drift) + (fields.isEmpty() ? "" : origins(fields)));
+        driftSummary(step, drift) + (fields.isEmpty() ? "" : editedFieldsHint(fields)));
   }
 
   /**
    * Lists the kafka.yaml fields to change instead of the manifests, which {@code generate}
    * overwrites.
    */
-  private static String origins(List<String> fields) {
+  private static String editedFieldsHint(List<String> fields) {
     return "\nIt overwrites the manifests. If they were edited, make the change in kafka.yaml instead:\n  "
         + fields.stream().limit(LISTED_FILES).collect(Collectors.joining("\n  "));
   }
@@ -108,7 +108,7 @@ public final class CheckMojo extends AbstractClusterMojo {
    * Returns the failure message: file counts by state, files to remove manually, and the command to
    * run. It starts with a line break because Maven prints a long prefix before it.
    */
-  private static String summary(CompileStep step, List<Item> drift) {
+  private static String driftSummary(CompileStep step, List<Item> drift) {
     Map<FileState, Long> counts = drift.stream()
         .collect(Collectors.groupingBy(Item::state, TreeMap::new, Collectors.counting()));
     List<String> words = new ArrayList<>();

@@ -25,7 +25,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
    * Returns the module's generated clusters. Uses the committed manifests, because those are
    * deployed, and compiles kafka.yaml only if none exist yet.
    */
-  static List<CommittedManifests> clusters(CompileStep step) {
+  static List<CommittedManifests> findGeneratedClusters(CompileStep step) {
     Findings ignored = new Findings();
     List<CommittedManifests> committed = Files.isDirectory(step.outputDirectory())
         ? CommittedManifests.find(step.outputDirectory(), step.outputName(), ignored)
@@ -34,7 +34,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
       return committed.stream().filter(CommittedManifests::isGenerated).toList();
     }
     return step.compile("explain", ignored).map(Compilation::bundles).orElse(List.of()).stream()
-        .map(bundle -> CommittedManifests.of(step.manifests(bundle)))
+        .map(bundle -> CommittedManifests.of(step.readManifests(bundle)))
         .toList();
   }
 
@@ -42,7 +42,8 @@ record ClusterPage(BuildModule module, String page, String environment, String p
    * Returns a runbook, or the commands of a rule page, adapted to the selected cluster. Other pages
    * are returned unchanged, without reading the clusters.
    */
-  String of(String text, Supplier<List<CommittedManifests>> clusters) throws MojoFailureException {
+  String fillInClusterNames(String text, Supplier<List<CommittedManifests>> clusters)
+      throws MojoFailureException {
     boolean isRunbook = RunbookPage.isRunbook(page, text);
     if (!isRunbook && !(isRulePage() && RunbookPage.hasCommands(text))) {
       return text;
@@ -55,7 +56,7 @@ record ClusterPage(BuildModule module, String page, String environment, String p
       throw new MojoFailureException("kafka-k3s.environment: there is no cluster " + environment);
     }
     if (chosen.size() != 1) {
-      return chosen.isEmpty() ? text : examples(chosen) + text;
+      return chosen.isEmpty() ? text : exampleNamesNotice(chosen) + text;
     }
     CommittedManifests cluster = chosen.get(0);
     if (pod != null && !cluster.hasNode(pod)) {
@@ -68,14 +69,15 @@ record ClusterPage(BuildModule module, String page, String environment, String p
   }
 
   private boolean isRulePage() {
-    return RuleTable.rows().stream().anyMatch(row -> row.rule().page().equals(page + ".md"));
+    return RuleTable.rows().stream()
+        .anyMatch(row -> row.rule().pageFileName().equals(page + ".md"));
   }
 
-  private String examples(List<CommittedManifests> clusters) {
+  private String exampleNamesNotice(List<CommittedManifests> clusters) {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("page", page);
     options.put("kafka-k3s.environment", clusters.get(0).environment());
     return "The names in this page are examples. For one of your %s clusters: %s\n\n"
-        .formatted(clusters.size(), module.command("explain", options));
+        .formatted(clusters.size(), module.mavenCommand("explain", options));
   }
 }

@@ -62,7 +62,7 @@ record CompileStep(
         file != null,
         output,
         environment,
-        CommittedBundles.of(output, named(module.paths(), output)));
+        CommittedBundles.of(output, projectRelativeName(module.paths(), output)));
   }
 
   /**
@@ -71,7 +71,12 @@ record CompileStep(
    */
   CompileStep withPluginUpdates() {
     return new CompileStep(
-        module, file, isFileConfigured, outputDirectory, environment, committed.renewed());
+        module,
+        file,
+        isFileConfigured,
+        outputDirectory,
+        environment,
+        committed.adoptingCurrentDefaults());
   }
 
   Log log() {
@@ -89,7 +94,7 @@ record CompileStep(
 
   /** Returns the path of kafka.yaml, relative to the project. */
   String fileName() {
-    return named(paths(), file);
+    return projectRelativeName(paths(), file);
   }
 
   /** Returns the path of kafka.yaml as printed on the console. */
@@ -99,11 +104,11 @@ record CompileStep(
 
   /** Returns the path of the output directory, relative to the project. */
   String outputName() {
-    return named(paths(), outputDirectory);
+    return projectRelativeName(paths(), outputDirectory);
   }
 
-  private static String named(ProjectPaths paths, Path path) {
-    String name = paths.name(path);
+  private static String projectRelativeName(ProjectPaths paths, Path path) {
+    String name = paths.relativeToProject(path);
     return name.isEmpty() ? "." : name;
   }
 
@@ -117,7 +122,7 @@ record CompileStep(
    * the file and configures it in its POM. Returns empty if this module contains the file or
    * already has manifests for it.
    */
-  Optional<String> owner() {
+  Optional<String> findOwningModule() {
     if (!isFileConfigured || file.startsWith(paths().base())) {
       return Optional.empty();
     }
@@ -129,13 +134,14 @@ record CompileStep(
         .filter(each -> each.getBasedir() != null
             && file.startsWith(each.getBasedir().toPath().toAbsolutePath().normalize()))
         .max(Comparator.comparing(each -> each.getBasedir().toPath().getNameCount()))
-        .filter(each -> module.of(each).pom().isBuilt() && module.of(each).pom().readsFile(file))
+        .filter(each -> module.forProject(each).pom().isInBuildSection()
+            && module.forProject(each).pom().readsFile(file))
         .filter(each -> !outputDirectory.startsWith(paths().base()) || !hasBundles(new Findings()))
         .map(MavenProject::getArtifactId);
   }
 
   /** Reads a bundle as if it were written to the output directory. */
-  ManifestSet manifests(Bundle bundle) {
+  ManifestSet readManifests(Bundle bundle) {
     return ManifestSet.of(bundle, outputName() + "/" + bundle.directory(), new Findings());
   }
 
@@ -145,16 +151,16 @@ record CompileStep(
   }
 
   /** Compares the compiled files with the files in the output directory. */
-  Optional<Comparison> comparison(Compilation compilation, Findings findings) {
+  Optional<Comparison> compareWithOutputDirectory(Compilation compilation, Findings findings) {
     GeneratedOutput files =
         new GeneratedOutput(compilation.bundles(), compilation.images(), hasAllEnvironments());
     return store().compare(files, findings);
   }
 
   /** Compares the compiled files with the output directory, and fails if it cannot be read. */
-  Comparison comparison(Compilation compilation) throws MojoFailureException {
+  Comparison compareWithOutputDirectory(Compilation compilation) throws MojoFailureException {
     Findings findings = new Findings();
-    Optional<Comparison> comparison = comparison(compilation, findings);
+    Optional<Comparison> comparison = compareWithOutputDirectory(compilation, findings);
     failOnErrors(findings);
     return comparison.orElseThrow();
   }
@@ -193,7 +199,7 @@ record CompileStep(
   Compilation recompileAccepting(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation
-        : compile(committed.accepting(accepted), new Findings()).orElseThrow();
+        : compile(committed.withAcceptedChanges(accepted), new Findings()).orElseThrow();
   }
 
   /** Returns the {@code generate} command that writes the output of this step. */
@@ -208,7 +214,7 @@ record CompileStep(
     if (environment != null) {
       options.put("kafka-k3s.environment", environment);
     }
-    return module.command("generate", options);
+    return module.mavenCommand("generate", options);
   }
 
   /**
@@ -247,7 +253,7 @@ record CompileStep(
 
   private Optional<Compilation> compile(CommittedBundles running, Findings findings) {
     return KafkaCompiler.compile(paths().base(), file, Optional.of(running), findings)
-        .flatMap(all -> select(all, findings));
+        .flatMap(all -> selectEnvironment(all, findings));
   }
 
   /** Fails if more than one environment is selected. */
@@ -263,11 +269,11 @@ record CompileStep(
     // When the output directory is compared with an empty set of bundles, every generated directory
     // in it is reported as obsolete.
     return store().compare(new GeneratedOutput(List.of(), "", true), findings).stream()
-        .flatMap(comparison -> comparison.drift().stream())
+        .flatMap(comparison -> comparison.driftedFiles().stream())
         .anyMatch(item -> item.state() == FileState.GONE);
   }
 
-  private Optional<Compilation> select(Compilation all, Findings findings) {
+  private Optional<Compilation> selectEnvironment(Compilation all, Findings findings) {
     if (environment == null) {
       return Optional.of(all);
     }
@@ -279,9 +285,9 @@ record CompileStep(
           InputRules.UNKNOWN_ENVIRONMENT,
           Place.ofFile(fileName()),
           "there is no environment \"" + environment + "\"; " + declared,
-          NearestName.hint(environment, all.environments()));
+          NearestName.didYouMeanHint(environment, all.environments()));
       return Optional.empty();
     }
-    return Optional.of(all.only(environment));
+    return Optional.of(all.withOnlyEnvironment(environment));
   }
 }

@@ -23,11 +23,12 @@ record Console(BuildModule module, FindingText text) {
     this(
         module,
         new FindingText(
-            module.paths().prefix(), name -> source(module.paths(), name, YamlLimits.LANGUAGE)));
+            module.paths().prefix(),
+            name -> readSourceFile(module.paths(), name, YamlLimits.LANGUAGE)));
   }
 
   /** Reads a source file, given the file name used in source locations. */
-  static Optional<String> source(ProjectPaths paths, String name, YamlLimits limits) {
+  static Optional<String> readSourceFile(ProjectPaths paths, String name, YamlLimits limits) {
     return YamlSource.read(paths.base().resolve(name), name, limits, new Findings());
   }
 
@@ -49,11 +50,12 @@ record Console(BuildModule module, FindingText text) {
   }
 
   /** Returns a hint with the {@code explain} command for the most severe error or warning. */
-  static Optional<String> explanation(Stream<Finding> findings, BuildModule module) {
+  static Optional<String> explainCommandHint(Stream<Finding> findings, BuildModule module) {
     return findings
         .filter(finding -> finding.severity() != Severity.INFO)
         .min(Comparator.comparing(Finding::severity))
-        .map(finding -> "Explained by: " + module.explain(finding.rule().id()));
+        .map(finding ->
+            "Explained by: " + module.explainRuleCommand(finding.rule().id()));
   }
 
   /**
@@ -70,7 +72,7 @@ record Console(BuildModule module, FindingText text) {
     if (findings.hasErrors()) {
       throw new MojoFailureException(module.paths().prefix() + subject + ": "
           + FindingText.summary(sorted) + "\n"
-          + explanation(sorted.stream(), module).orElseThrow());
+          + explainCommandHint(sorted.stream(), module).orElseThrow());
     }
   }
 }

@@ -33,7 +33,7 @@ final class EditedManifests {
    * @param output the output directory, relative to the project
    * @param prefix the prefix that the console adds to project-relative paths
    */
-  static List<String> fields(
+  static List<String> findEditedFields(
       String output, String prefix, Compilation compilation, List<Item> drift) {
     Set<String> fields = new LinkedHashSet<>();
     for (Item item : drift) {
@@ -48,7 +48,8 @@ final class EditedManifests {
       }
       compilation.files().forEach((directory, file) -> {
         if (name.startsWith(directory + "/")) {
-          places(item, new SourceMap(file), place -> fields.add(formatLocation(prefix, place)));
+          reportEditLocations(
+              item, new SourceMap(file), place -> fields.add(formatLocation(prefix, place)));
         }
       });
     }
@@ -56,7 +57,7 @@ final class EditedManifests {
   }
 
   /** Reports the kafka.yaml location of each value that differs in a file. */
-  private static void places(Item item, SourceMap origins, Consumer<Place> found) {
+  private static void reportEditLocations(Item item, SourceMap origins, Consumer<Place> found) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
             item.path(), item.name(), YamlLimits.MANIFESTS, faults)
@@ -76,7 +77,8 @@ final class EditedManifests {
 
   private static String formatLocation(String prefix, Place place) {
     String field = place.pointer().replaceFirst("^/", "").replace('/', '.');
-    return Texts.visible("%s (%s%s:%s)".formatted(field, prefix, place.file(), place.line()));
+    return Texts.escapeInvisible(
+        "%s (%s%s:%s)".formatted(field, prefix, place.file(), place.line()));
   }
 
   /**
@@ -95,7 +97,7 @@ final class EditedManifests {
       }
     } else if (one instanceof YamlList list && other instanceof YamlList otherList) {
       for (int i = 0; i < Math.max(list.items().size(), otherList.items().size()); i++) {
-        compare(item(list, i), item(otherList, i), found);
+        compare(itemOrNull(list, i), itemOrNull(otherList, i), found);
       }
     } else if (one instanceof YamlScalar scalar && other instanceof YamlScalar otherScalar) {
       List<String> lines = scalar.text().lines().toList();
@@ -109,7 +111,7 @@ final class EditedManifests {
     }
   }
 
-  private static YamlNode item(YamlList list, int index) {
+  private static YamlNode itemOrNull(YamlList list, int index) {
     return index < list.items().size() ? list.items().get(index) : null;
   }
 }

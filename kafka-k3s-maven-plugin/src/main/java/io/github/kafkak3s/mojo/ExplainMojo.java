@@ -61,11 +61,11 @@ public final class ExplainMojo extends AbstractClusterMojo {
     }
     Optional<RuleTable.Row> found = RuleTable.find(rule);
     if (found.isEmpty()) {
-      String hint = NearestName.hint(rule, RuleTable.slugs());
+      String hint = NearestName.didYouMeanHint(rule, RuleTable.slugs());
       throw new MojoFailureException(
           "no rule is named \"" + rule + "\"" + (hint.isEmpty() ? "" : "; " + hint));
     }
-    printPage(found.get().rule().page());
+    printPage(found.get().rule().pageFileName());
   }
 
   private void printPage(String givenName) throws MojoFailureException {
@@ -73,20 +73,22 @@ public final class ExplainMojo extends AbstractClusterMojo {
     String text = ManualPages.text(name);
     print(
         GitOpsPage.NAME.equals(name + ".md")
-            ? GitOpsPage.filled(text, module())
-            : new ClusterPage(module(), name, environment, pod).of(text, this::clusters));
+            ? GitOpsPage.fillForCurrentBuild(text, module())
+            : new ClusterPage(module(), name, environment, pod)
+                .fillInClusterNames(text, this::clusters));
   }
 
   /** Returns the clusters of all modules, from the committed manifests or else from kafka.yaml. */
   private List<CommittedManifests> clusters() {
     Map<Path, List<CommittedManifests>> clusters = new LinkedHashMap<>();
     for (MavenProject project : module().session().getProjects()) {
-      BuildModule module = module().of(project);
+      BuildModule module = module().forProject(project);
       File output = project == module().project()
           ? outputDirectory
-          : module.pom().output(PomConfiguration.CLI_EXECUTION_ID).toFile();
+          : module.pom().outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID).toFile();
       CompileStep step = new CompileStep(module, null, output, null);
-      clusters.computeIfAbsent(step.outputDirectory(), path -> ClusterPage.clusters(step));
+      clusters.computeIfAbsent(
+          step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
     }
     return clusters.values().stream().flatMap(List::stream).toList();
   }

@@ -35,7 +35,7 @@ record FixTask(CompileStep step, LintOptions options) {
    * @param file the absolute path of kafka.yaml
    * @param outputName the output directory, relative to the project
    */
-  static Function<String, LintOutcome> linter(
+  static Function<String, LintOutcome> createLinter(
       ProjectPaths paths, LintOptions options, Path file, String outputName) {
     return text -> {
       Findings findings = new Findings();
@@ -49,8 +49,9 @@ record FixTask(CompileStep step, LintOptions options) {
         return new LintOutcome(false, findings.sorted(), Set.of());
       }
       BundleLint lint = new BundleLint(options, ListedRule.all(), Baseline.none(), false);
-      LintReport report =
-          lint.run().finish(lint.lint(paths.name(file), outputName, compilation.get(), Map.of()));
+      LintReport report = lint.run()
+          .finish(
+              lint.lint(paths.relativeToProject(file), outputName, compilation.get(), Map.of()));
       return new LintOutcome(true, report.findings(), lint.run().unusedSuppressionLocations());
     };
   }
@@ -69,28 +70,28 @@ record FixTask(CompileStep step, LintOptions options) {
       }
     } catch (IOException e) {
       throw new MojoExecutionException(
-          "Cannot fix " + step.displayFile() + ": " + YamlSource.reason(e), e);
+          "Cannot fix " + step.displayFile() + ": " + YamlSource.describeError(e), e);
     }
   }
 
   private void fix(Path file, byte[] bytes, String text) throws IOException {
     Log log = step.log();
     Fixes.Fixed fixed = new Fixes(
-            step.fileName(), linter(step.paths(), options, step.file(), step.outputName()))
+            step.fileName(), createLinter(step.paths(), options, step.file(), step.outputName()))
         .fix(text);
     if (fixed.findings().isEmpty()) {
       log.info(step.displayFile() + ": nothing to fix automatically");
       return;
     }
     // Keep the byte order mark, which is not part of the text. UTF-16 files become UTF-8.
-    String mark = YamlSource.lengthOfMark(bytes) > 0 ? "\uFEFF" : "";
+    String mark = YamlSource.byteOrderMarkLength(bytes) > 0 ? "\uFEFF" : "";
     replace(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
     for (Finding finding : fixed.findings()) {
       log.info(
           "Fixed " + finding.rule().id() + " " + finding.rule().slug() + ": " + finding.message());
     }
     byte[] before = text.getBytes(StandardCharsets.UTF_8);
-    LineDiff.unified(step.displayFile(), before, "fixed", fixed.text()).forEach(log::info);
+    LineDiff.unifiedDiff(step.displayFile(), before, "fixed", fixed.text()).forEach(log::info);
   }
 
   /** Replaces the file atomically, by renaming a temporary file. */

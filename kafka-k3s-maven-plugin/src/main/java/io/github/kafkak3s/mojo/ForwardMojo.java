@@ -58,7 +58,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
     if (isSkipped("forward", "forward", skipForward)) {
       return;
     }
-    CompileStep step = step(module(), null);
+    CompileStep step = createCompileStep(module(), null);
     Optional<Compilation> compilation = step.run("forward");
     if (compilation.isEmpty()) {
       return;
@@ -96,7 +96,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
         cluster,
         kubectl.command(),
         getLog()::info)) {
-      if (!ports.awaitFirst()) {
+      if (!ports.awaitFirstConnection()) {
         throw new MojoFailureException("No broker of " + cluster.name() + " can be reached");
       }
       getLog().info("Bootstrap address: " + servers);
@@ -123,7 +123,7 @@ public final class ForwardMojo extends AbstractClusterMojo {
    * Returns the user that clients authenticate as, or empty if the listener has no authentication.
    */
   private Optional<String> user(Cluster cluster) throws MojoFailureException {
-    if (ForwardedClient.listener(cluster).authentication() == Authentication.NONE) {
+    if (ForwardedClient.clientListenerOf(cluster).authentication() == Authentication.NONE) {
       return Optional.empty();
     }
     List<String> users =

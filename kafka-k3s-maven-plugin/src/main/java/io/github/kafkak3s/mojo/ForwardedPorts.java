@@ -53,7 +53,7 @@ final class ForwardedPorts implements AutoCloseable {
         Forward.class.getName(),
         tls.toString(),
         Integer.toString(port)));
-    int target = ForwardedClient.listener(cluster).port();
+    int target = ForwardedClient.clientListenerOf(cluster).port();
     for (ClusterNode broker : cluster.brokers()) {
       command.add(String.join(",", broker.id() + "", broker.podName(), broker.host(), target + ""));
     }
@@ -83,7 +83,7 @@ final class ForwardedPorts implements AutoCloseable {
   }
 
   /** Waits for the first connection attempts. Returns whether any broker is reachable. */
-  boolean awaitFirst() {
+  boolean awaitFirstConnection() {
     return isReady.join();
   }
 

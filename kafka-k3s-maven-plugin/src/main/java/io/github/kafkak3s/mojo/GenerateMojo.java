@@ -79,7 +79,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
         Baseline.none(),
         false);
     LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, Map.of());
-    LintReport errors = (raises ? lint.run().finish(settings) : lint.run().finishPart()).errors();
+    LintReport errors =
+        (raises ? lint.run().finish(settings) : lint.run().finishPartialRun()).errors();
     if (errors.total() > 0) {
       new LintOutput(step.module(), LintOptions.FOR_GENERATE, lint.texts())
           .print(errors, errors, step.displayFile() + ": nothing was written", true);
@@ -106,7 +107,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
       lint(step, compilation);
     }
     Findings findings = new Findings();
-    Optional<Comparison> comparison = step.comparison(compilation, findings);
+    Optional<Comparison> comparison = step.compareWithOutputDirectory(compilation, findings);
     Optional<WriteResult> done = comparison.flatMap(each -> step.store().write(each, findings));
     step.failOnErrors(findings);
     done.ifPresent(result -> new GenerateOutput(step, compilation, changes)

@@ -58,7 +58,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
             done.unchanged(),
             done.removed().size()));
     boolean hasNew = false;
-    for (Comparison.Item item : comparison.drift()) {
+    for (Comparison.Item item : comparison.driftedFiles()) {
       hasNew |= item.state() == FileState.MISSING;
       if (item.state() == FileState.GONE) {
         log.warn("%s %s: delete it, or set outputDirectory if another file generates it"
@@ -92,7 +92,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     printSteps(true);
     if (hasNew && GitCheckout.isWorkingTree(step.outputDirectory())) {
       log.info("Before git commit, add the new files: git add "
-          + RepairCommand.quoted(step.displayOutput()));
+          + RepairCommand.quoteIfNeeded(step.displayOutput()));
     }
   }
 
@@ -133,10 +133,10 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    */
   Optional<String> unusedAcceptWarning(Set<String> accepted) {
     String rules = REMOVALS.stream().filter(accepted::contains).collect(Collectors.joining(","));
-    String output = RepairCommand.quoted(step.displayOutput());
+    String output = RepairCommand.quoteIfNeeded(step.displayOutput());
     return rules.isEmpty()
         ? Optional.empty()
-        : GitCheckout.lastChange(step.outputDirectory(), "kafka-k3s/pods")
+        : GitCheckout.findLastCommitChanging(step.outputDirectory(), "kafka-k3s/pods")
             .map(commit ->
                 UNUSED_ACCEPT_WARNING.formatted(rules, output, commit, step.repairCommand()));
   }
@@ -156,7 +156,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
           .filter(each -> isWritten && each.rule().severity() == Severity.INFO)
           .forEach(each -> log.info(displayDirectory(directory) + ": " + each.what()));
       if (!left.isEmpty()) {
-        log.warn(heading(displayDirectory(directory), isWritten));
+        log.warn(manualStepsHeading(displayDirectory(directory), isWritten));
       }
       for (ManualStep each : left) {
         if (each.needsOtherSecrets()) {
@@ -167,7 +167,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
         }
         log.warn("- " + each.what());
         String command = each.command();
-        log.warn("  " + (command.isEmpty() ? step.module().explain(each.rule().id()) : command));
+        log.warn("  "
+            + (command.isEmpty() ? step.module().explainRuleCommand(each.rule().id()) : command));
       }
     });
   }
@@ -190,7 +191,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * Returns the heading of the manual steps. If nothing was written, it warns not to perform them
    * yet.
    */
-  static String heading(String directory, boolean isWritten) {
+  static String manualStepsHeading(String directory, boolean isWritten) {
     return isWritten
         ? "Manual steps for %s:".formatted(directory)
         : "Nothing was written. Manual steps for %s, only after this change has been accepted and applied:"
@@ -203,7 +204,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    */
   private static boolean hasBrokerOnlyPool(KafkaSpec spec) {
     return spec.value(KafkaSpec.NODE_POOLS).values().stream()
-        .flatMap(pool -> pool.value().given(PoolSpec.ROLES).stream())
+        .flatMap(pool -> pool.value().optionalValue(PoolSpec.ROLES).stream())
         .anyMatch(roles -> !Located.values(roles).contains(Role.CONTROLLER));
   }
 }

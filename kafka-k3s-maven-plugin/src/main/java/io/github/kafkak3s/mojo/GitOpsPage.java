@@ -41,7 +41,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   record Cluster(String name, String namespace, String path, String decryption) {}
 
   /** Returns the page filled in for the clusters of the current build. */
-  static String filled(String page, BuildModule called) {
+  static String fillForCurrentBuild(String page, BuildModule called) {
     GitCheckout checkout = GitCheckout.of(called.paths().base(), EXAMPLE);
     return new GitOpsPage(checkout, clusters(called, checkout)).fill(page);
   }
@@ -49,10 +49,11 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   private static List<Cluster> clusters(BuildModule called, GitCheckout checkout) {
     List<Cluster> clusters = new ArrayList<>();
     for (MavenProject project : called.session().getProjects()) {
-      BuildModule module = called.of(project);
+      BuildModule module = called.forProject(project);
       for (String execution : module.pom().executionsByCluster()) {
-        Path file = module.pom().file(execution);
-        String output = checkout.prefix() + called.paths().name(module.pom().output(execution));
+        Path file = module.pom().kafkaYamlPath(execution);
+        String output = checkout.prefix()
+            + called.paths().relativeToProject(module.pom().outputDirectoryOf(execution));
         if (KafkaYaml.exists(file)) {
           KafkaCompiler.compile(module.paths().base(), file, new Findings())
               .ifPresent(compiled -> add(compiled, output, clusters));
@@ -110,9 +111,9 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
 
   private String repeatPerCluster(String block) {
     String text = block
-        .replace(EXAMPLE, quoted(checkout.url()))
-        .replace("targetRevision: main", "targetRevision: " + quoted(checkout.branch()))
-        .replace("branch: main", "branch: " + quoted(checkout.branch()))
+        .replace(EXAMPLE, quoteYamlIfNeeded(checkout.url()))
+        .replace("targetRevision: main", "targetRevision: " + quoteYamlIfNeeded(checkout.branch()))
+        .replace("branch: main", "branch: " + quoteYamlIfNeeded(checkout.branch()))
         .replace("name: platform", "name: " + objectName(checkout.name()));
     return clusters.isEmpty() || !text.contains(DIRECTORY)
         ? text
@@ -131,7 +132,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     return trimmed.isEmpty() ? "kafka" : trimmed;
   }
 
-  private static String quoted(String text) {
+  private static String quoteYamlIfNeeded(String text) {
     return text.matches("[A-Za-z][\\w./:@~+-]*") ? text : "'" + text.replace("'", "''") + "'";
   }
 }

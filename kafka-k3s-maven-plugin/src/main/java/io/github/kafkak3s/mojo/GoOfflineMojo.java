@@ -43,19 +43,20 @@ public final class GoOfflineMojo extends AbstractGoalMojo {
         manifests,
         GoOfflineMojo.class,
         goal -> false,
-        module -> fetch(module, clusters(module)));
+        module -> fetch(module, findClusters(module)));
   }
 
-  private List<RunnableCluster> clusters(BuildModule module) throws MojoFailureException {
+  private List<RunnableCluster> findClusters(BuildModule module) throws MojoFailureException {
     if (manifests != null) {
-      return ManifestClusters.required(module, module.manifests(manifests), Optional.empty())
+      return ManifestClusters.findOrFail(
+              module, module.resolveManifestsPath(manifests), Optional.empty())
           .clusters();
     }
     CompileStep step = new CompileStep(module, file, null, null);
     Optional<Compilation> compilation = step.run("fetch");
     return compilation.isEmpty()
         ? List.of()
-        : RunnableCluster.compiled(step, compilation.get(), Optional.empty());
+        : RunnableCluster.fromCompilation(step, compilation.get(), Optional.empty());
   }
 
   private void fetch(BuildModule module, List<RunnableCluster> clusters)

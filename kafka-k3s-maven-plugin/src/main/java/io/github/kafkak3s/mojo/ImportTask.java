@@ -45,11 +45,11 @@ final class ImportTask {
    *
    * @param name the cluster name, or null if there is only one cluster
    */
-  String text(Path manifests, String name) throws MojoFailureException {
+  String generateKafkaYaml(Path manifests, String name) throws MojoFailureException {
     ReadResult found = read(manifests);
-    ForeignCluster cluster = choose(found, manifests, name);
+    ForeignCluster cluster = chooseCluster(found, manifests, name);
     found.errors().forEach(fault -> log.warn("Not read: " + fault));
-    String text = text(cluster, manifests);
+    String text = generateKafkaYaml(cluster, manifests);
     linter().apply(text).stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
         .forEach(finding -> log.warn("Fix manually: " + finding));
@@ -67,12 +67,13 @@ final class ImportTask {
   /** Reads the manifests at or below a directory. */
   ReadResult read(Path manifests) {
     Findings faults = new Findings();
-    List<ManifestSet> directories = Manifests.read(manifests, paths.name(manifests), faults);
+    List<ManifestSet> directories =
+        Manifests.read(manifests, paths.relativeToProject(manifests), faults);
     List<String> unreadable = faults.sorted().stream()
         .map(
             fault -> "Could not be read: " + fault.place() + " (" + fault.rule().id() + ").")
         .toList();
-    List<ForeignCluster> clusters = SourceTree.clusters(directories, catalogues).stream()
+    List<ForeignCluster> clusters = SourceTree.findClusters(directories, catalogues).stream()
         .map(cluster -> cluster.withClosingRemarks(unreadable))
         .toList();
     return new ReadResult(clusters, faults.sorted());
@@ -83,7 +84,7 @@ final class ImportTask {
    *
    * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
    */
-  private ForeignCluster choose(ReadResult found, Path manifests, String name)
+  private ForeignCluster chooseCluster(ReadResult found, Path manifests, String name)
       throws MojoFailureException {
     List<ForeignCluster> named = found.clusters().stream()
         .filter(cluster ->
@@ -109,22 +110,22 @@ final class ImportTask {
         choice.stream().map(ForeignCluster::qualifiedName).distinct().count() == choice.size();
     String all = choice.stream()
         .map(cluster -> "\n  "
-            + Texts.visible(
+            + Texts.escapeInvisible(
                 isByName
                     ? cluster.qualifiedName() + "  " + cluster.place()
                     : cluster.place().replaceFirst(":[0-9]+:[0-9]+$", "") + "  "
                         + cluster.qualifiedName()))
         .collect(Collectors.joining());
     if (named.isEmpty() && name != null) {
-      throw new MojoFailureException(
-          "kafka-k3s.name: \"" + Texts.shown(name) + "\" is not the name of one of these:" + all);
+      throw new MojoFailureException("kafka-k3s.name: \"" + Texts.shortenForDisplay(name)
+          + "\" is not the name of one of these:" + all);
     }
     throw new MojoFailureException("one kafka.yaml is one cluster; choose one of these with "
         + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
   }
 
   /** Returns the kafka.yaml content for the given cluster. */
-  String text(ForeignCluster cluster, Path manifests) {
+  String generateKafkaYaml(ForeignCluster cluster, Path manifests) {
     String how = cluster.reusesDisks()
         ? ": it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a new"
             + " cluster leave out clusterId, bootstrap, runAsUser and logDir."
@@ -132,8 +133,8 @@ final class ImportTask {
             + " or namespace.";
     List<String> head = List.of(
         "yaml-language-server: $schema=" + LanguageSchema.FILE_NAME,
-        "Made of " + paths.name(manifests) + how);
-    return new ClusterImport(linter(), this::compiled).text(cluster, head);
+        "Made of " + paths.relativeToProject(manifests) + how);
+    return new ClusterImport(linter(), this::compileToModel).renderKafkaYaml(cluster, head);
   }
 
   /**
@@ -142,11 +143,11 @@ final class ImportTask {
   Function<String, List<Finding>> linter() {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.linter(paths, options, file, CompileStep.OUTPUT_DIRECTORY)
+    return FixTask.createLinter(paths, options, file, CompileStep.OUTPUT_DIRECTORY)
         .andThen(LintOutcome::findings);
   }
 
-  private Optional<ManifestModel> compiled(String text) {
+  private Optional<ManifestModel> compileToModel(String text) {
     Findings faults = new Findings();
     Optional<Compilation> compilation =
         KafkaCompiler.compile(paths.base(), file, text, Optional.empty(), faults);

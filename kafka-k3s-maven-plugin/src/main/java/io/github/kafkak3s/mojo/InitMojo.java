@@ -68,13 +68,14 @@ public final class InitMojo extends AbstractGoalMojo {
             clusterName(paths.base()),
             ClusterIds.random(new SecureRandom()),
             LanguageSchema.FILE_NAME)
-        : new ImportTask(getLog(), paths, target).text(module().manifests(manifests), name);
+        : new ImportTask(getLog(), paths, target)
+            .generateKafkaYaml(module().resolveManifestsPath(manifests), name);
     Path schema = target.resolveSibling(LanguageSchema.FILE_NAME);
     try {
       Files.createDirectories(target.getParent());
       boolean newSchema = !KafkaYaml.exists(schema);
       if (newSchema) {
-        write(schema, LanguageSchema.json());
+        write(schema, LanguageSchema.generateJson());
       }
       // Write kafka.yaml last, so that its presence means init completed.
       write(target, text);
@@ -86,7 +87,7 @@ public final class InitMojo extends AbstractGoalMojo {
     } catch (IOException e) {
       throw new MojoExecutionException("Cannot write " + paths.displayPath(target) + ": " + e, e);
     }
-    nextSteps(paths.name(target)).lines().forEach(getLog()::info);
+    nextSteps(paths.relativeToProject(target)).lines().forEach(getLog()::info);
   }
 
   private String clusterName(Path base) throws MojoFailureException {
@@ -120,7 +121,7 @@ public final class InitMojo extends AbstractGoalMojo {
     MojoExecution execution = module().execution();
     Map<String, String> options =
         written.equals(KafkaYaml.NAME) ? Map.of() : Map.of("kafka-k3s.file", written);
-    String next = "Next: run " + module().command("generate", options);
+    String next = "Next: run " + module().mavenCommand("generate", options);
     if (project.getPlugin(execution.getPlugin().getKey()) != null) {
       return next;
     }

@@ -85,15 +85,15 @@ record KafkaJarsResolver(
     ProjectPaths paths = module.paths();
     Map<String, String> options = new LinkedHashMap<>();
     if (manifests != null) {
-      options.put("kafka-k3s.manifests", paths.name(manifests.toPath()));
+      options.put("kafka-k3s.manifests", paths.relativeToProject(manifests.toPath()));
     } else if (file != null) {
-      options.put("kafka-k3s.file", paths.name(file.toPath()));
+      options.put("kafka-k3s.file", paths.relativeToProject(file.toPath()));
     }
     return new KafkaJarsResolver(
         system,
         module.session().getRepositorySession(),
         module.project().getRemoteProjectRepositories(),
-        module.command("go-offline", options));
+        module.mavenCommand("go-offline", options));
   }
 
   /**
@@ -132,16 +132,18 @@ record KafkaJarsResolver(
     Artifact kafka = new DefaultArtifact("org.apache.kafka:kafka_2.13:" + release.version());
     try {
       List<Artifact> roots = new ArrayList<>(List.of(kafka));
-      roots.addAll(logging(release, kafka));
-      DependencyResult result =
-          system.resolveDependencies(session, new DependencyRequest(collect(roots), null));
+      roots.addAll(loggingArtifacts(release, kafka));
+      DependencyResult result = system.resolveDependencies(
+          session, new DependencyRequest(buildCollectRequest(roots), null));
       List<Path> jars = result.getArtifactResults().stream()
           .map(each -> each.getArtifact().getFile().toPath())
           .toList();
       Path repository = session.getLocalRepository().getBasedir().toPath();
-      return new KafkaJars(release, jars, ownClasses(), Optional.of(repository.resolve(ARCHIVES)));
+      return new KafkaJars(
+          release, jars, pluginClassesLocation(), Optional.of(repository.resolve(ARCHIVES)));
     } catch (DependencyCollectionException | DependencyResolutionException e) {
-      MojoExecutionException failure = new MojoExecutionException(message(release, kafka, e));
+      MojoExecutionException failure =
+          new MojoExecutionException(resolutionFailureMessage(release, kafka, e));
       // Attach the exception as suppressed, not as the cause. Maven would append the message of a
       // cause, including any credentials, to the command that the failure message suggests.
       failure.addSuppressed(e);
@@ -149,38 +151,38 @@ record KafkaJarsResolver(
     }
   }
 
-  private List<Artifact> logging(KafkaRelease release, Artifact kafka)
+  private List<Artifact> loggingArtifacts(KafkaRelease release, Artifact kafka)
       throws DependencyCollectionException {
     if (!release.has(Threshold.LOG4J2)) {
       return List.of(new DefaultArtifact("org.slf4j:slf4j-reload4j:" + SLF4J_OF_3_9));
     }
     DependencyNode tree =
-        system.collectDependencies(session, collect(List.of(kafka))).getRoot();
+        system.collectDependencies(session, buildCollectRequest(List.of(kafka))).getRoot();
     String log4j = "org.apache.logging.log4j:";
-    String version = version(tree, "log4j-core").orElse(LOG4J_OF_4_0);
+    String version = findDependencyVersion(tree, "log4j-core").orElse(LOG4J_OF_4_0);
     return List.of(
         new DefaultArtifact(log4j + "log4j-slf4j-impl:" + version),
         new DefaultArtifact(log4j + "log4j-core:" + version));
   }
 
-  private CollectRequest collect(List<Artifact> roots) {
+  private CollectRequest buildCollectRequest(List<Artifact> roots) {
     CollectRequest request = new CollectRequest();
     roots.forEach(root -> request.addDependency(new Dependency(root, SCOPE)));
     request.setRepositories(repositories);
     return request;
   }
 
-  private static Optional<String> version(DependencyNode node, String artifactId) {
+  private static Optional<String> findDependencyVersion(DependencyNode node, String artifactId) {
     Artifact artifact = node.getArtifact();
     if (artifact != null && artifact.getArtifactId().equals(artifactId)) {
       return Optional.of(artifact.getVersion());
     }
     return node.getChildren().stream()
-        .flatMap(child -> version(child, artifactId).stream())
+        .flatMap(child -> findDependencyVersion(child, artifactId).stream())
         .findFirst();
   }
 
-  private static Path ownClasses() {
+  private static Path pluginClassesLocation() {
     try {
       return Path.of(
           KafkaJars.class.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -189,8 +191,8 @@ record KafkaJarsResolver(
     }
   }
 
-  private String message(KafkaRelease release, Artifact kafka, Exception failure) {
-    String missing = missing(failure)
+  private String resolutionFailureMessage(KafkaRelease release, Artifact kafka, Exception failure) {
+    String missing = findMissingArtifact(failure)
         .map(artifact -> artifact.equals(kafka) ? "" : " with its dependency " + artifact)
         .orElse("");
     String looked = repositories.stream()
@@ -200,13 +202,13 @@ record KafkaJarsResolver(
         ? "\nMaven is offline: download it first with " + fetch
         : "\nIf another repository or a mirror has it, add that to settings.xml";
     String text = "Kafka " + release.version() + " cannot be started without " + kafka + missing
-        + ": " + reason(failure) + "\nSearched the local repository"
+        + ": " + rootCauseMessage(failure) + "\nSearched the local repository"
         + (looked.isEmpty() ? "" : " and " + looked) + offline;
     return CREDENTIALS.matcher(text).replaceAll("");
   }
 
   /** Returns the first artifact that was not found. */
-  private static Optional<Artifact> missing(Throwable failure) {
+  private static Optional<Artifact> findMissingArtifact(Throwable failure) {
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each instanceof ArtifactResolutionException resolution) {
         return resolution.getResults().stream()
@@ -222,7 +224,7 @@ record KafkaJarsResolver(
   }
 
   /** Returns the first line of the deepest cause that has a message. */
-  private static String reason(Throwable failure) {
+  private static String rootCauseMessage(Throwable failure) {
     String reason = failure.toString();
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each.getMessage() != null && !each.getMessage().isBlank()) {

@@ -51,7 +51,7 @@ final class KafkaYaml {
           InputRules.UNREADABLE_INPUT,
           place,
           "there is no such file in any module",
-          "run " + module.command("init", Map.of()) + " to write a starter file");
+          "run " + module.mavenCommand("init", Map.of()) + " to write a starter file");
     }
   }
 

@@ -45,27 +45,29 @@ final class LintContexts {
   /** Returns the target cluster, Secrets and guarantees that kafka.yaml declares for a bundle. */
   static LintContext of(KafkaFile file) {
     KafkaSpec spec = file.spec();
-    TargetSpec target = spec.given(KafkaSpec.TARGET).orElse(null);
+    TargetSpec target = spec.optionalValue(KafkaSpec.TARGET).orElse(null);
     return new LintContext(
-        target == null ? Optional.empty() : target.given(TargetSpec.NODES).map(LintContexts::hosts),
-        target == null ? Optional.empty() : target.given(TargetSpec.KUBERNETES),
-        target == null ? Optional.empty() : target.given(TargetSpec.LOAD_BALANCER),
+        target == null
+            ? Optional.empty()
+            : target.optionalValue(TargetSpec.NODES).map(LintContexts::toKubernetesNodes),
+        target == null ? Optional.empty() : target.optionalValue(TargetSpec.KUBERNETES),
+        target == null ? Optional.empty() : target.optionalValue(TargetSpec.LOAD_BALANCER),
         KafkaReleases.find(spec.value(KafkaSpec.VERSION)),
-        secrets(file),
+        externalSecretNames(file),
         true,
         guarantees(spec),
         Optional.empty());
   }
 
   /** Returns the Secrets that are created outside of Git. */
-  private static Set<String> secrets(KafkaFile file) {
+  private static Set<String> externalSecretNames(KafkaFile file) {
     KafkaSpec spec = file.spec();
     Set<String> secrets = new HashSet<>();
     spec.find(KafkaSpec.TLS)
         .flatMap(tls -> tls.value().find(TlsSpec.SECRET))
         .ifPresent(secret -> secrets.add(secret.value()));
     spec.value(KafkaSpec.LISTENERS).values().stream()
-        .flatMap(listener -> listener.value().given(ListenerSpec.TLS).stream())
+        .flatMap(listener -> listener.value().optionalValue(ListenerSpec.TLS).stream())
         .flatMap(tls -> tls.secret().stream())
         .forEach(secret -> secrets.add(secret.value()));
     String cluster = file.metadata().value(Metadata.NAME);
@@ -75,9 +77,9 @@ final class LintContexts {
     if (spec.find(KafkaSpec.METRICS).isPresent()) {
       secrets.add(User.secretName(cluster, Metrics.USER));
     }
-    spec.given(KafkaSpec.BACKUP).ifPresent(backup -> {
-      secrets.add(BackupSpec.passwordSecret(cluster));
-      backup.given(BackupSpec.SECRET).ifPresent(secrets::add);
+    spec.optionalValue(KafkaSpec.BACKUP).ifPresent(backup -> {
+      secrets.add(BackupSpec.passwordSecretName(cluster));
+      backup.optionalValue(BackupSpec.SECRET).ifPresent(secrets::add);
     });
     return secrets;
   }
@@ -86,10 +88,10 @@ final class LintContexts {
     List<Guarantee> guarantees = new ArrayList<>();
     if (spec.find(KafkaSpec.GUARANTEES).isPresent()) {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
-      add(Promise.WRITES, said.given(GuaranteesSpec.WRITES), guarantees);
-      add(Promise.READS, said.given(GuaranteesSpec.READS), guarantees);
-      add(Promise.DURABILITY, said.given(GuaranteesSpec.DURABILITY), guarantees);
-      add(Promise.CONTROL, said.given(GuaranteesSpec.CONTROL), guarantees);
+      add(Promise.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
+      add(Promise.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
+      add(Promise.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
+      add(Promise.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
     }
     return guarantees;
   }
@@ -102,21 +104,21 @@ final class LintContexts {
     }
   }
 
-  private static List<KubernetesNode> hosts(TargetSpec.Nodes nodes) {
+  private static List<KubernetesNode> toKubernetesNodes(TargetSpec.Nodes nodes) {
     return nodes.listed().isEmpty()
         ? LintContext.placeholderNodes(nodes.servers(), nodes.agents())
-        : nodes.listed().stream().map(host -> host(host.value())).toList();
+        : nodes.listed().stream().map(host -> toKubernetesNode(host.value())).toList();
   }
 
-  private static KubernetesNode host(TargetSpec.K3sNode host) {
+  private static KubernetesNode toKubernetesNode(TargetSpec.K3sNode host) {
     return new KubernetesNode(
         host.value(TargetSpec.K3sNode.NAME),
         host.value(TargetSpec.K3sNode.ROLE).equals("server"),
-        host.given(TargetSpec.K3sNode.ZONE),
-        host.given(TargetSpec.K3sNode.ARCH),
-        host.given(TargetSpec.K3sNode.CPU),
-        host.given(TargetSpec.K3sNode.MEMORY),
-        host.given(TargetSpec.K3sNode.DISK),
+        host.optionalValue(TargetSpec.K3sNode.ZONE),
+        host.optionalValue(TargetSpec.K3sNode.ARCH),
+        host.optionalValue(TargetSpec.K3sNode.CPU),
+        host.optionalValue(TargetSpec.K3sNode.MEMORY),
+        host.optionalValue(TargetSpec.K3sNode.DISK),
         host.value(TargetSpec.K3sNode.SCHEDULABLE));
   }
 
@@ -124,14 +126,15 @@ final class LintContexts {
   static LintSettings settings(KafkaSpec spec) {
     LintSpec lint = spec.value(KafkaSpec.LINT);
     Map<String, LintSettings.Decision> rules = new LinkedHashMap<>();
-    lint.value(LintSpec.RULES).forEach((rule, decision) -> rules.put(rule, decision(decision)));
+    lint.value(LintSpec.RULES)
+        .forEach((rule, decision) -> rules.put(rule, toRuleDecision(decision)));
     return new LintSettings(
-        rules, severity(lint.value(LintSpec.FAIL_ON)), ignoredInfos(spec), true);
+        rules, toSeverity(lint.value(LintSpec.FAIL_ON)), ignoredInfos(spec), true);
   }
 
-  private static LintSettings.Decision decision(Located<LintSpec.Decision> said) {
+  private static LintSettings.Decision toRuleDecision(Located<LintSpec.Decision> said) {
     return new LintSettings.Decision(
-        severity(said.value().value(LintSpec.Decision.SEVERITY)),
+        toSeverity(said.value().value(LintSpec.Decision.SEVERITY)),
         said.value().value(LintSpec.Decision.REASON),
         said.place());
   }
@@ -158,7 +161,7 @@ final class LintContexts {
    *
    * @param output the output directory, relative to the project
    */
-  static Origin origin(Compilation compilation, Bundle bundle, String output) {
+  static Origin createOriginMapping(Compilation compilation, Bundle bundle, String output) {
     SourceMap origins = new SourceMap(compilation.files().get(bundle.directory()));
     return value -> {
       K8sObject object = value.object();
@@ -182,7 +185,7 @@ final class LintContexts {
   }
 
   /** Returns the severity with the same name, or empty for {@code off} and {@code never}. */
-  private static Optional<Severity> severity(Enum<?> said) {
+  private static Optional<Severity> toSeverity(Enum<?> said) {
     for (Severity severity : Severity.values()) {
       if (severity.name().equals(said.name())) {
         return Optional.of(severity);

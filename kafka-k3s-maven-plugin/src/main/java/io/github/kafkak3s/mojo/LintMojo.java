@@ -84,17 +84,17 @@ public final class LintMojo extends AbstractLintMojo {
       throw new MojoFailureException(
           "kafka-k3s.fix edits kafka.yaml only; leave out kafka-k3s.manifests");
     }
-    Path directory = module.manifests(manifests);
-    new LintTask(module, options(module), false).lintManifests(directory);
+    Path directory = module.resolveManifestsPath(manifests);
+    new LintTask(module, buildLintOptions(module), false).lintManifests(directory);
   }
 
   private void lintKafkaYaml(BuildModule module)
       throws MojoExecutionException, MojoFailureException {
-    CompileStep step = step(module, outputDirectory);
+    CompileStep step = createCompileStep(module, outputDirectory);
     if (belongsToOtherModule(step)) {
       return;
     }
-    LintOptions options = options(module);
+    LintOptions options = buildLintOptions(module);
     if (fix) {
       new FixTask(step, options).run();
     }
@@ -107,28 +107,28 @@ public final class LintMojo extends AbstractLintMojo {
     }
   }
 
-  private LintOptions options(BuildModule module) throws MojoFailureException {
+  private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
     return new LintOptions(
-        Parameters.hosts(nodes),
-        Parameters.failOn(failOn),
+        Parameters.parseNodes(nodes),
+        Parameters.parseFailOn(failOn),
         updateBaseline ? Optional.of(baseline.toPath()) : baseline(module),
         updateBaseline,
         formats(),
         reportDirectory == null
             ? module.executionDirectory()
             : module.reportDirectory(reportDirectory, "reportDirectory", manifests != null),
-        subject(module.paths()),
+        reportLabel(module.paths()),
         details);
   }
 
   /** Returns a label that distinguishes this run's reports from other lint runs in the module. */
-  private String subject(ProjectPaths paths) {
+  private String reportLabel(ProjectPaths paths) {
     if (manifests != null) {
-      return "manifests=" + paths.name(manifests.toPath());
+      return "manifests=" + paths.relativeToProject(manifests.toPath());
     }
     List<String> subject = new ArrayList<>();
-    if (file != null && !paths.name(file.toPath()).equals(KafkaYaml.NAME)) {
-      subject.add("file=" + paths.name(file.toPath()));
+    if (file != null && !paths.relativeToProject(file.toPath()).equals(KafkaYaml.NAME)) {
+      subject.add("file=" + paths.relativeToProject(file.toPath()));
     }
     if (environment != null) {
       subject.add("environment=" + environment);

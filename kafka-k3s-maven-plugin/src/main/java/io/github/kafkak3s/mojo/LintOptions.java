@@ -31,8 +31,8 @@ record LintOptions(
     String subject,
     boolean details) {
   /**
-   * Returns all options as text. This method is explicit because the compiler-generated {@code
-   * toString} of a record takes too long to initialize for a cached lint run.
+   * Returns all options as text. This method is explicit because the compiler-generated
+   * {@code toString} of a record takes too long to initialize for a cached lint run.
    */
   @Override
   public String toString() {

@@ -66,7 +66,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     LintConsole console = new LintConsole(
         shown.withEachFinding(module::qualifyCommands),
         paths.prefix(),
-        this::text,
+        this::readSourceText,
         options.details(),
         module.rerunCommand("lint", "details"));
     console.lines().forEach(line -> Console.print(log, line.severity(), line.text()));
@@ -74,7 +74,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       // GitHub only recognizes commands on lines without a log prefix.
       GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);
     }
-    Optional<String> explanation = Console.explanation(console.first().stream(), module);
+    Optional<String> explanation =
+        Console.explainCommandHint(console.firstShownFinding().stream(), module);
     if (!report.isFailure() && module.isCommandLineInvocation()) {
       explanation.ifPresent(log::info);
     }
@@ -100,10 +101,10 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     throw new MojoFailureException(String.join("\n", lines));
   }
 
-  private Optional<String> text(String name) {
+  private Optional<String> readSourceText(String name) {
     return texts.containsKey(name)
         ? Optional.of(texts.get(name))
-        : Console.source(module.paths(), name, YamlLimits.MANIFESTS);
+        : Console.readSourceFile(module.paths(), name, YamlLimits.MANIFESTS);
   }
 
   private void printProofs(List<Proof> proofs, String prefix, Log log) {
@@ -113,9 +114,9 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
       boolean isAlone = proofs.size() == 1 && !FileNames.isKustomization(proof.file());
       int end = isAlone ? -1 : proof.file().lastIndexOf('/');
       String where = end < 0 ? "" : prefix + proof.file().substring(0, end) + ": ";
-      String condition = ProofText.condition(proof);
+      String condition = ProofText.headlineCaveat(proof);
       List<String> lines = ProofText.lines(proof);
-      String first = Texts.visible(where) + lines.get(0);
+      String first = Texts.escapeInvisible(where) + lines.get(0);
       // A Kustomize overlay and its base can produce the same availability proof, so print each
       // proof only once.
       if (printed.add(first)) {

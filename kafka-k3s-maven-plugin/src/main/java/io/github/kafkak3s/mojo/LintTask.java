@@ -45,10 +45,10 @@ final class LintTask {
     this.module = module;
     this.options = options;
     this.isRehearsal = isRehearsal;
-    this.lint = new BundleLint(options, ListedRule.all(), baseline(), !isRehearsal);
+    this.lint = new BundleLint(options, ListedRule.all(), loadBaseline(), !isRehearsal);
   }
 
-  private Baseline baseline() throws MojoFailureException {
+  private Baseline loadBaseline() throws MojoFailureException {
     if (options.baseline().isEmpty() || options.updateBaseline()) {
       return Baseline.none();
     }
@@ -58,7 +58,7 @@ final class LintTask {
       throw new MojoFailureException("kafka-k3s.baseline: " + paths.displayPath(file)
           + " does not exist; create it with -Dkafka-k3s.updateBaseline");
     }
-    return Baseline.parse(paths.name(file), read(file), baselineKey(file));
+    return Baseline.parse(paths.relativeToProject(file), read(file), baselineKey(file));
   }
 
   /**
@@ -67,13 +67,14 @@ final class LintTask {
    */
   private String baselineKey(Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
-    String module = ProjectPaths.relative(directory, this.module.paths().base());
+    String module = ProjectPaths.relativePath(directory, this.module.paths().base());
     String name = (module.isEmpty() ? "." : module) + "/";
-    return Texts.visible(options.subject().isEmpty() ? name : name + options.subject() + "/");
+    return Texts.escapeInvisible(
+        options.subject().isEmpty() ? name : name + options.subject() + "/");
   }
 
   private String read(Path file) throws MojoFailureException {
-    String name = module.paths().name(file);
+    String name = module.paths().relativeToProject(file);
     Findings faults = new Findings();
     Optional<String> text = YamlSource.read(file, name, YamlLimits.MANIFESTS, faults);
     new Console(module).failOnErrors(name, faults);
@@ -85,7 +86,7 @@ final class LintTask {
     ProjectPaths paths = module.paths();
     Findings unreadable = new Findings();
     List<ManifestSource> sources =
-        ManifestSource.find(directory, paths.name(directory), unreadable);
+        ManifestSource.find(directory, paths.relativeToProject(directory), unreadable);
     if (sources.isEmpty() && unreadable.sorted().isEmpty()) {
       throw new MojoFailureException(
           "kafka-k3s.manifests: there are no manifests in " + paths.displayPath(directory));
@@ -99,7 +100,7 @@ final class LintTask {
   void reportCompileErrors(CompileStep step, Findings said)
       throws MojoExecutionException, MojoFailureException {
     lint.add(said.sorted(), LintSettings.DEFAULT);
-    LintReport report = lint.run().finishPart();
+    LintReport report = lint.run().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.write(report);
     output.print(report, report, step.displayFile(), false);
@@ -120,10 +121,10 @@ final class LintTask {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
         // Report the finding in kafka.yaml, where the user made the change.
         Related committed = new Related(change.place(), "the committed value");
-        lint.add(List.of(change.at(file, List.of(committed))), settings);
+        lint.add(List.of(change.withLocations(file, List.of(committed))), settings);
       }
     }
-    List<Related> files = step.comparison(compilation).drift().stream()
+    List<Related> files = step.compareWithOutputDirectory(compilation).driftedFiles().stream()
         .map(item ->
             new Related(Place.ofFile(item.name()), "this " + item.state().description()))
         .toList();
@@ -136,7 +137,7 @@ final class LintTask {
                   + (files.size() == 1 ? " file differs" : " files differ"),
               "run " + step.repairCommand())
           .withConsequence("Argo CD and Flux apply what is committed")
-          .at(file, files);
+          .withLocations(file, files);
       lint.add(List.of(stale), settings);
     }
     finish(settings, step.displayFile(), step.hasAllEnvironments());
@@ -162,7 +163,7 @@ final class LintTask {
       module.log().info("Wrote " + module.paths().displayPath(file));
       return;
     }
-    LintReport report = isWhole ? lint.run().finish(settings) : lint.run().finishPart();
+    LintReport report = isWhole ? lint.run().finish(settings) : lint.run().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.write(report);
     LintReport errors = report.errors();
@@ -181,7 +182,7 @@ final class LintTask {
       Files.writeString(file, text, StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new MojoExecutionException(
-          "Cannot write " + file + ": " + YamlSource.reason(e) + help, e);
+          "Cannot write " + file + ": " + YamlSource.describeError(e) + help, e);
     }
   }
 }

@@ -60,7 +60,7 @@ final class LocalBrokers implements AutoCloseable {
       Log log)
       throws LocalException, InterruptedException {
     LocalBrokers brokers = new LocalBrokers(cluster, directory, restarts, log);
-    cluster.atClose(brokers.files::removePods);
+    cluster.setCloseAction(brokers.files::removePods);
     boolean isServing = false;
     try {
       brokers.startPods(timeout);
@@ -80,9 +80,9 @@ final class LocalBrokers implements AutoCloseable {
     long end = System.nanoTime() + timeout.toNanos();
     supervisor.start(cluster.pods());
     while (!supervisor.areReady(cluster.pods())) {
-      List<PodHandle> failed = supervisor.exited();
+      List<PodHandle> failed = supervisor.failedPods();
       if (!failed.isEmpty()) {
-        throw new LocalException(failure(failed.get(0)) + logOf(failed.get(0)));
+        throw new LocalException(describePodFailure(failed.get(0)) + describePodLog(failed.get(0)));
       }
       if (System.nanoTime() > end) {
         List<LocalPod> waiting = cluster.pods().stream()
@@ -92,7 +92,7 @@ final class LocalBrokers implements AutoCloseable {
             waiting.stream().map(LocalPod::name).collect(Collectors.joining(", "))
                 + (waiting.size() == 1 ? " is" : " are") + " not ready after "
                 + timeout.toSeconds() + " s; allow more time with kafka-k3s.local.timeout"
-                + logOf(waiting.get(0)));
+                + describePodLog(waiting.get(0)));
       }
       Thread.sleep(START_POLL_MILLIS);
       supervisor.poll();
@@ -107,11 +107,11 @@ final class LocalBrokers implements AutoCloseable {
       while (!provisioner.get().isDone() && System.nanoTime() < end) {
         Thread.sleep(START_POLL_MILLIS);
       }
-      provisioner.get().end().forEach(log::info);
+      provisioner.get().stopAndGetChanges().forEach(log::info);
     }
   }
 
-  private String failure(PodHandle pod) {
+  private String describePodFailure(PodHandle pod) {
     return supervisor
         .refusal(pod)
         .map(refusal -> pod.name() + " cannot format its disk: " + refusal)
@@ -119,7 +119,7 @@ final class LocalBrokers implements AutoCloseable {
             + pod.exitCode().map(code -> " with code " + code).orElse(""));
   }
 
-  private static String logOf(PodHandle pod) {
+  private static String describePodLog(PodHandle pod) {
     StringBuilder text = new StringBuilder();
     pod.lastErrors().forEach(line -> text.append("\n  ").append(line));
     return text.append("\nIts log: ").append(pod.log()).toString();
@@ -155,7 +155,8 @@ final class LocalBrokers implements AutoCloseable {
     try {
       List<PodHandle> failed = restarts ? supervisor.restartAndPoll() : supervisor.poll();
       if (!cluster.isClosed()) {
-        failed.forEach(pod -> log.warn(failure(pod) + (restarts ? "; restarting it" : "")));
+        failed.forEach(
+            pod -> log.warn(describePodFailure(pod) + (restarts ? "; restarting it" : "")));
       }
     } catch (LocalException e) {
       if (!cluster.isClosed()) {

@@ -54,7 +54,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
     ProjectPaths paths = module.paths();
     // Plugin version 0.1.0 wrote a module's Secrets relative to the build root when invoked there.
     // Keep using that directory if it is the only one that exists.
-    Path former = paths.root().resolve(paths.name(named.toPath()));
+    Path former = paths.root().resolve(paths.relativeToProject(named.toPath()));
     Path own = module.directoryIn(named).resolve(cluster.directory());
     Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
     return Files.exists(own) || !Files.exists(other) ? own : other;
@@ -66,7 +66,8 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
    * @param isNew whether to create new Secrets even though a CA is committed
    */
   SecretDirectory directory(boolean isNew) {
-    return new SecretDirectory(path, cluster, isNew ? committed.ofNewSecrets() : committed);
+    return new SecretDirectory(
+        path, cluster, isNew ? committed.assumingNoSecretsExist() : committed);
   }
 
   /** Returns the directory as printed on the console. */
@@ -91,6 +92,6 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
 
   /** Returns the command that fetches the Secrets of the running cluster. */
   String fetchCommand() {
-    return directory(false).fetchCommand(RepairCommand.quoted(displayName()));
+    return directory(false).fetchCommand(RepairCommand.quoteIfNeeded(displayName()));
   }
 }

@@ -47,7 +47,8 @@ final class ManifestClusters {
     LintContext context = hosts.map(LintContext.NONE::withNodes).orElse(LintContext.NONE);
     ManifestClusters found = new ManifestClusters(paths.displayPath(directory));
     Findings said = new Findings();
-    for (ManifestSource source : ManifestSource.find(directory, paths.name(directory), said)) {
+    for (ManifestSource source :
+        ManifestSource.find(directory, paths.relativeToProject(directory), said)) {
       found.files += source.files().size();
       found.add(ManifestModel.of(source.read(said), context, catalogues));
     }
@@ -55,7 +56,7 @@ final class ManifestClusters {
   }
 
   /** Searches a directory for clusters, and fails if there are none. */
-  static ManifestClusters required(
+  static ManifestClusters findOrFail(
       BuildModule module, Path directory, Optional<List<KubernetesNode>> hosts)
       throws MojoFailureException {
     ManifestClusters found = of(module.paths(), directory, hosts);
@@ -76,7 +77,7 @@ final class ManifestClusters {
         for (Container container : workload.containers()) {
           lines.add(container.node().place() + ": container " + container.name() + " of "
               + workload.object().displayName() + ", image " + container.image().text()
-              + container.words("command").stream()
+              + container.commandWords("command").stream()
                   .findFirst()
                   .map(word -> ", command " + word.text())
                   .orElse(""));
@@ -125,7 +126,8 @@ final class ManifestClusters {
   }
 
   private static String joinTruncated(List<String> texts, String between) {
-    List<String> shown = texts.stream().limit(MAX_LINES).map(Texts::visible).toList();
+    List<String> shown =
+        texts.stream().limit(MAX_LINES).map(Texts::escapeInvisible).toList();
     int more = texts.size() - shown.size();
     return String.join(between, shown) + (more > 0 ? between + "and " + more + " more" : "");
   }

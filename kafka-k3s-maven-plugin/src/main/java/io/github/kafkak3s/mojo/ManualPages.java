@@ -54,7 +54,7 @@ final class ManualPages {
 
   private static MojoFailureException unknownPage(String name) {
     List<String> names = names();
-    String hint = NearestName.hint(name, names);
+    String hint = NearestName.didYouMeanHint(name, names);
     return new MojoFailureException("there is no page docs/%s.md%s\nAvailable pages: %s"
         .formatted(name, hint.isEmpty() ? "" : "; " + hint, String.join(", ", names)));
   }

@@ -24,7 +24,7 @@ record ModuleCall(MavenProject project, String executionId) {
         .filter(each -> file != null
             ? containsFile(each, file)
             : id.equals(PomConfiguration.CLI_EXECUTION_ID)
-                || called.of(each).pom().hasExecution(id))
+                || called.forProject(each).pom().hasExecution(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
       // Fall back to a single invocation for the current project, which reports that the file does
@@ -34,7 +34,7 @@ record ModuleCall(MavenProject project, String executionId) {
     List<ModuleCall> calls = new ArrayList<>();
     for (MavenProject each : some.isEmpty() ? modules : some) {
       List<String> ids = file == null && id.equals(PomConfiguration.CLI_EXECUTION_ID)
-          ? called.of(each).pom().executionsByCluster()
+          ? called.forProject(each).pom().executionsByCluster()
           : List.of(id);
       ids.forEach(execution -> calls.add(new ModuleCall(each, execution)));
     }

@@ -20,7 +20,7 @@ final class Parameters {
   private Parameters() {}
 
   /** Parses {@code kafka-k3s.nodes}. Returns empty if it is not set. */
-  static Optional<List<KubernetesNode>> hosts(String text) throws MojoFailureException {
+  static Optional<List<KubernetesNode>> parseNodes(String text) throws MojoFailureException {
     Optional<List<KubernetesNode>> hosts =
         Optional.ofNullable(text).flatMap(LintContext::parseNodes);
     check(text == null || hosts.isPresent(), "nodes", text, "is not like servers=1,agents=2");
@@ -31,7 +31,7 @@ final class Parameters {
    * Parses {@code kafka-k3s.failOn}. Returns empty if it is not set; the inner value is empty for
    * {@code never}.
    */
-  static Optional<Optional<Severity>> failOn(String text) throws MojoFailureException {
+  static Optional<Optional<Severity>> parseFailOn(String text) throws MojoFailureException {
     if (text == null) {
       return Optional.empty();
     }
@@ -45,13 +45,13 @@ final class Parameters {
   }
 
   /** Validates a heap size in {@code java -Xmx} format. Returns empty if it is not set. */
-  static Optional<String> heap(String name, String text) throws MojoFailureException {
+  static Optional<String> parseHeapSize(String name, String text) throws MojoFailureException {
     boolean isSize = text == null || text.matches("[1-9][0-9]{0,9}[kKmMgG]");
     check(isSize, name, text, "is not like 256m or 1g");
     return Optional.ofNullable(text);
   }
 
-  static Duration seconds(String name, String text) throws MojoFailureException {
+  static Duration parseSeconds(String name, String text) throws MojoFailureException {
     boolean isNumber = text.matches("[1-9][0-9]{0,8}");
     check(isNumber, name, text, "is not a whole number of seconds from 1 to 999999999, like 600");
     return Duration.ofSeconds(Long.parseLong(text));
@@ -65,7 +65,7 @@ final class Parameters {
   static void checkNames(String name, Collection<String> values, Collection<String> known)
       throws MojoFailureException {
     for (String value : values) {
-      String hint = NearestName.hint(value, known);
+      String hint = NearestName.didYouMeanHint(value, known);
       check(
           known.contains(value),
           name,

@@ -50,7 +50,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /** Returns whether the build of this module runs the plugin. */
-  boolean isBuilt() {
+  boolean isInBuildSection() {
     return project.getPlugin(pluginKey) != null;
   }
 
@@ -80,17 +80,18 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     if (keeping.isEmpty() || hasExecution(CLI_EXECUTION_ID)) {
       return List.of(CLI_EXECUTION_ID);
     }
-    List<Path> called = cluster(CLI_EXECUTION_ID);
+    List<Path> called = clusterKey(CLI_EXECUTION_ID);
     Map<List<Path>, String> ids = new LinkedHashMap<>();
     for (PluginExecution each : keeping) {
-      List<Path> cluster = cluster(each.getId());
+      List<Path> cluster = clusterKey(each.getId());
       ids.putIfAbsent(cluster, cluster.equals(called) ? CLI_EXECUTION_ID : each.getId());
     }
     List<String> all = new ArrayList<>(ids.values());
-    if (!KafkaYaml.exists(file(CLI_EXECUTION_ID)) && all.size() > 1) {
+    if (!KafkaYaml.exists(kafkaYamlPath(CLI_EXECUTION_ID)) && all.size() > 1) {
       all.remove(CLI_EXECUTION_ID);
-    } else if (KafkaYaml.exists(file(CLI_EXECUTION_ID))
-        && ids.values().stream().noneMatch(id -> file(id).equals(file(CLI_EXECUTION_ID)))) {
+    } else if (KafkaYaml.exists(kafkaYamlPath(CLI_EXECUTION_ID))
+        && ids.values().stream()
+            .noneMatch(id -> kafkaYamlPath(id).equals(kafkaYamlPath(CLI_EXECUTION_ID)))) {
       all.add(0, CLI_EXECUTION_ID);
     }
     return all;
@@ -98,12 +99,12 @@ record PomConfiguration(MavenProject project, String pluginKey) {
 
   /** Returns whether a command-line goal in this module would read the given kafka.yaml. */
   boolean readsFile(Path file) {
-    return executionsByCluster().stream().anyMatch(id -> file(id).equals(file));
+    return executionsByCluster().stream().anyMatch(id -> kafkaYamlPath(id).equals(file));
   }
 
   /** Returns the kafka.yaml that an execution reads. */
-  Path file(String executionId) {
-    return path(executionId, "file", KafkaYaml.NAME);
+  Path kafkaYamlPath(String executionId) {
+    return resolvePathParameter(executionId, "file", KafkaYaml.NAME);
   }
 
   /**
@@ -112,43 +113,44 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    * in the POM that has the same input. Executions that share the input of the very first execution
    * get an empty string.
    */
-  String directory(String goal, String executionId) {
+  String executionSubdirectory(String goal, String executionId) {
     Map<List<String>, String> ids = new LinkedHashMap<>();
     for (PluginExecution each : plugin().map(Plugin::getExecutions).orElse(List.of())) {
       if (each.getGoals().contains(goal)) {
-        ids.putIfAbsent(input(each.getId()), ids.isEmpty() ? "" : each.getId());
+        ids.putIfAbsent(inputParameterValues(each.getId()), ids.isEmpty() ? "" : each.getId());
       }
     }
-    return ids.getOrDefault(input(executionId), hasExecution(executionId) ? executionId : "");
+    return ids.getOrDefault(
+        inputParameterValues(executionId), hasExecution(executionId) ? executionId : "");
   }
 
-  private List<String> input(String executionId) {
+  private List<String> inputParameterValues(String executionId) {
     return Stream.of("file", "environment", "manifests")
-        .map(name -> text(executionId, name).orElse(""))
+        .map(name -> parameterValue(executionId, name).orElse(""))
         .toList();
   }
 
   /** Returns the value that an execution configures for a parameter of any goal. */
-  Optional<String> text(String executionId, String parameter) {
+  Optional<String> parameterValue(String executionId, String parameter) {
     return configuration(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
   }
 
   /** Returns the output directory of an execution. */
-  Path output(String executionId) {
-    return path(executionId, "outputDirectory", CompileStep.OUTPUT_DIRECTORY);
+  Path outputDirectoryOf(String executionId) {
+    return resolvePathParameter(executionId, "outputDirectory", CompileStep.OUTPUT_DIRECTORY);
   }
 
   /**
    * Returns the kafka.yaml and output directory of an execution, which together identify a cluster.
    */
-  private List<Path> cluster(String executionId) {
-    return List.of(file(executionId), output(executionId));
+  private List<Path> clusterKey(String executionId) {
+    return List.of(kafkaYamlPath(executionId), outputDirectoryOf(executionId));
   }
 
-  private Path path(String executionId, String parameter, String otherwise) {
+  private Path resolvePathParameter(String executionId, String parameter, String otherwise) {
     Path base =
         project.getBasedir() == null ? Path.of("") : project.getBasedir().toPath();
-    return base.resolve(text(executionId, parameter).orElse(otherwise))
+    return base.resolve(parameterValue(executionId, parameter).orElse(otherwise))
         .toAbsolutePath()
         .normalize();
   }
@@ -163,7 +165,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     for (Parameter parameter : goal.getParameters()) {
       PlexusConfiguration declared =
           goal.getMojoConfiguration().getChild(parameter.getName(), false);
-      Xpp3Dom defaults = declared == null ? null : dom(declared);
+      Xpp3Dom defaults = declared == null ? null : toXpp3Dom(declared);
       Xpp3Dom own = written.map(dom -> dom.getChild(parameter.getName())).orElse(null);
       Xpp3Dom merged =
           own == null ? defaults : Xpp3Dom.mergeXpp3Dom(new Xpp3Dom(own), defaults, Boolean.TRUE);
@@ -176,13 +178,15 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return execution;
   }
 
-  private static Xpp3Dom dom(PlexusConfiguration configuration) {
+  private static Xpp3Dom toXpp3Dom(PlexusConfiguration configuration) {
     Xpp3Dom dom = new Xpp3Dom(configuration.getName());
     dom.setValue(configuration.getValue(null));
     for (String name : configuration.getAttributeNames()) {
       dom.setAttribute(name, configuration.getAttribute(name, null));
     }
-    Arrays.stream(configuration.getChildren()).map(PomConfiguration::dom).forEach(dom::addChild);
+    Arrays.stream(configuration.getChildren())
+        .map(PomConfiguration::toXpp3Dom)
+        .forEach(dom::addChild);
     return dom;
   }
 }

@@ -23,7 +23,7 @@ record ProjectPaths(Path root, Path base) {
    * if they are equal.
    */
   String prefix() {
-    return root.equals(base) ? "" : relative(root, base) + "/";
+    return root.equals(base) ? "" : relativePath(root, base) + "/";
   }
 
   /**
@@ -34,7 +34,7 @@ record ProjectPaths(Path root, Path base) {
   String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {
       if (Files.exists(each.resolve(".git"))) {
-        return each.equals(base) ? "" : relative(each, base) + "/";
+        return each.equals(base) ? "" : relativePath(each, base) + "/";
       }
     }
     return prefix();
@@ -49,18 +49,18 @@ record ProjectPaths(Path root, Path base) {
   }
 
   /** Returns a path relative to the project, for example {@code deploy/kafka}. */
-  String name(Path path) {
-    return relative(base, path);
+  String relativeToProject(Path path) {
+    return relativePath(base, path);
   }
 
   /** Returns a path relative to the build root, for the console. The root itself is {@code .}. */
   String displayPath(Path path) {
-    String shown = relative(root, path);
+    String shown = relativePath(root, path);
     return shown.isEmpty() ? "." : shown;
   }
 
   /** Returns a relative path, or the absolute path if the target is on another Windows drive. */
-  static String relative(Path from, Path to) {
+  static String relativePath(Path from, Path to) {
     Path target = to.toAbsolutePath().normalize();
     boolean reachable = from.getRoot().equals(target.getRoot());
     return (reachable ? from.relativize(target) : target)

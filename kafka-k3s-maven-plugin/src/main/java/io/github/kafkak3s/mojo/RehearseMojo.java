@@ -69,12 +69,12 @@ public final class RehearseMojo extends AbstractLintMojo {
   }
 
   private void rehearse(BuildModule module) throws MojoExecutionException, MojoFailureException {
-    RehearsalSettings settings =
-        new RehearsalSettings(steps(), Parameters.seconds("rehearse.timeout", rehearseTimeout));
-    Optional<String> heap = Parameters.heap("rehearse.heap", rehearseHeap);
+    RehearsalSettings settings = new RehearsalSettings(
+        parseSteps(), Parameters.parseSeconds("rehearse.timeout", rehearseTimeout));
+    Optional<String> heap = Parameters.parseHeapSize("rehearse.heap", rehearseHeap);
     List<RunnableCluster> clusters = manifests == null
-        ? clustersFromKafkaYaml(module, options(module))
-        : clustersFromManifests(options(module));
+        ? clustersFromKafkaYaml(module, buildLintOptions(module))
+        : clustersFromManifests(buildLintOptions(module));
     KafkaJarsResolver jars = KafkaJarsResolver.of(repositorySystem, module, file, manifests);
     Path directory = rehearseDirectory == null
         ? module.executionDirectory().resolve("rehearsal")
@@ -82,36 +82,36 @@ public final class RehearseMojo extends AbstractLintMojo {
     new RehearseTask(module, jars, heap, settings).run(clusters, directory);
   }
 
-  private LintOptions options(BuildModule module) throws MojoFailureException {
+  private LintOptions buildLintOptions(BuildModule module) throws MojoFailureException {
     return LintOptions.withoutReports(
-        Parameters.hosts(nodes), Parameters.failOn(failOn), baseline(module));
+        Parameters.parseNodes(nodes), Parameters.parseFailOn(failOn), baseline(module));
   }
 
   private List<RunnableCluster> clustersFromManifests(LintOptions options)
       throws MojoExecutionException, MojoFailureException {
-    Path directory = module().manifests(manifests);
+    Path directory = module().resolveManifestsPath(manifests);
     lintFirst(module(), options, lint -> lint.lintManifests(directory));
-    ManifestClusters found = ManifestClusters.required(module(), directory, options.hosts());
+    ManifestClusters found = ManifestClusters.findOrFail(module(), directory, options.hosts());
     found.skippedDirectoriesMessage().ifPresent(getLog()::info);
     return found.clusters();
   }
 
   private List<RunnableCluster> clustersFromKafkaYaml(BuildModule module, LintOptions options)
       throws MojoExecutionException, MojoFailureException {
-    CompileStep step = step(module, outputDirectory);
+    CompileStep step = createCompileStep(module, outputDirectory);
     Optional<Compilation> compilation = step.run("rehearse");
     if (compilation.isEmpty()) {
       return List.of();
     }
     lintFirst(module, options, lint -> lint.lintUncommitted(step, compilation.get()));
-    return RunnableCluster.compiled(step, compilation.get(), options.hosts());
+    return RunnableCluster.fromCompilation(step, compilation.get(), options.hosts());
   }
 
   private static void lintFirst(BuildModule module, LintOptions options, Work<LintTask> lint)
       throws MojoExecutionException, MojoFailureException {
     LintTask task = new LintTask(module, options, true);
     try {
-      lint.on(task);
+      lint.runOn(task);
     } catch (MojoFailureException e) {
       throw new MojoFailureException(
           e.getMessage() + "\nNothing was started. To rehearse it anyway, add"
@@ -120,7 +120,7 @@ public final class RehearseMojo extends AbstractLintMojo {
     }
   }
 
-  private Set<Step> steps() throws MojoFailureException {
+  private Set<Step> parseSteps() throws MojoFailureException {
     if (rehearseDrill == null) {
       return RehearsalSettings.DEFAULT_STEPS;
     }

@@ -43,7 +43,7 @@ record RehearseTask(
     if (clusters.size() == 1) {
       rehearse(clusters.get(0), kafkas.get(0), directory).ifPresent(failures::add);
     } else if (clusters.size() > 1) {
-      List<String> names = directories(clusters);
+      List<String> names = uniqueDirectoryNames(clusters);
       try (RunDirectory all = RunDirectory.claim(directory)) {
         for (int i = 0; i < names.size(); i++) {
           Path own = all.path().resolve(names.get(i));
@@ -64,7 +64,7 @@ record RehearseTask(
    * Returns a unique directory name for each cluster, such as {@code kafka-orders}. Clusters that
    * share a name, as environments do, are prefixed with their manifest directory.
    */
-  static List<String> directories(List<RunnableCluster> clusters) {
+  static List<String> uniqueDirectoryNames(List<RunnableCluster> clusters) {
     List<String> names = new ArrayList<>();
     for (RunnableCluster each : clusters) {
       boolean isAlone = clusters.stream()
@@ -111,14 +111,14 @@ record RehearseTask(
       Thread.currentThread().interrupt();
       throw new MojoExecutionException("The rehearsal of " + each.name() + " was interrupted", e);
     }
-    Path report = report(rehearsal, directory);
+    Path report = writeReports(rehearsal, directory);
     return rehearsal.verdict() == Verdict.HOLDS
         ? Optional.empty()
-        : Optional.of(failure(each, rehearsal, report));
+        : Optional.of(failureMessage(each, rehearsal, report));
   }
 
   /** Writes the reports, prints the result table, and returns the path of the report page. */
-  private Path report(Rehearsal rehearsal, Path directory) throws MojoExecutionException {
+  private Path writeReports(Rehearsal rehearsal, Path directory) throws MojoExecutionException {
     Path page = directory.resolve(RehearsalPage.FILE_NAME);
     LintTask.write(page, RehearsalPage.write(rehearsal), "");
     LintTask.write(directory.resolve(RehearsalJson.FILE_NAME), RehearsalJson.write(rehearsal), "");
@@ -129,11 +129,12 @@ record RehearseTask(
     return page;
   }
 
-  private String failure(RunnableCluster each, Rehearsal rehearsal, Path report) {
+  private String failureMessage(RunnableCluster each, Rehearsal rehearsal, Path report) {
     StringBuilder text = new StringBuilder(title(each))
         .append(": ")
         .append(RehearsalMessages.heading(rehearsal.verdict()));
-    RehearsalMessages.failures(rehearsal).forEach(reason -> text.append("\n  ").append(reason));
+    RehearsalMessages.failureMessages(rehearsal)
+        .forEach(reason -> text.append("\n  ").append(reason));
     return text.append("\nReport: ").append(module.paths().displayPath(report)).toString();
   }
 }

@@ -20,7 +20,7 @@ final class RepairCommand {
    * @param goal the goal
    * @param options the non-default parameters, keyed by property name
    */
-  static String call(
+  static String buildMavenCommand(
       Path cwd,
       MavenProject project,
       PluginDescriptor plugin,
@@ -28,28 +28,31 @@ final class RepairCommand {
       Map<String, String> options) {
     StringBuilder command = new StringBuilder("mvn");
     if (project.getFile() != null) {
-      String pom = pom(cwd.toAbsolutePath().normalize(), project.getFile().toPath());
+      String pom =
+          pomFileArgument(cwd.toAbsolutePath().normalize(), project.getFile().toPath());
       if (!pom.isEmpty()) {
-        command.append(" -f ").append(quoted(pom));
+        command.append(" -f ").append(quoteIfNeeded(pom));
       }
     }
     boolean isDeclared = new PomConfiguration(project, plugin.getPluginLookupKey()).isDeclared();
     command.append(' ').append(isDeclared ? plugin.getGoalPrefix() : plugin.getId());
     command.append(':').append(goal);
-    options.forEach((name, value) -> command.append(' ').append(quoted("-D" + name + "=" + value)));
+    options.forEach(
+        (name, value) -> command.append(' ').append(quoteIfNeeded("-D" + name + "=" + value)));
     return command.toString();
   }
 
   /** Returns the argument for {@code -f}, or an empty string if Maven finds the POM without it. */
-  private static String pom(Path cwd, Path file) {
+  private static String pomFileArgument(Path cwd, Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
     // Plugins such as flatten and shade substitute a derived POM file. Prefer the user's pom.xml.
     boolean ordinary = Files.isRegularFile(directory.resolve("pom.xml"));
-    return ProjectPaths.relative(cwd, ordinary ? directory : directory.resolve(file.getFileName()));
+    return ProjectPaths.relativePath(
+        cwd, ordinary ? directory : directory.resolve(file.getFileName()));
   }
 
   /** Quotes a shell argument if necessary. */
-  static String quoted(String word) {
+  static String quoteIfNeeded(String word) {
     return word.matches("[\\w./:=,@%+~-]+") ? word : '"' + word + '"';
   }
 }

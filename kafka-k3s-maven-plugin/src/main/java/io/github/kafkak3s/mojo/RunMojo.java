@@ -30,7 +30,7 @@ public final class RunMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module());
-    CompileStep step = step(module(), null);
+    CompileStep step = createCompileStep(module(), null);
     Optional<Compilation> compilation = step.run("run");
     if (compilation.isEmpty()) {
       return;
@@ -75,7 +75,8 @@ public final class RunMojo extends AbstractLocalMojo {
     }
     List<ModuleCall> calls = new ArrayList<>();
     for (ModuleCall call : moduleCalls()) {
-      if (KafkaYaml.exists(called.of(call.project()).pom().file(call.executionId()))
+      if (KafkaYaml.exists(
+              called.forProject(call.project()).pom().kafkaYamlPath(call.executionId()))
           && !isSkippedIn(call, RunMojo.class, goal -> goal.skipLocal)) {
         calls.add(call);
       }
@@ -88,8 +89,9 @@ public final class RunMojo extends AbstractLocalMojo {
 
   private static String multipleClustersMessage(BuildModule called, List<ModuleCall> calls) {
     List<String> files = calls.stream()
-        .map(each ->
-            called.paths().displayPath(called.of(each.project()).pom().file(each.executionId())))
+        .map(each -> called
+            .paths()
+            .displayPath(called.forProject(each.project()).pom().kafkaYamlPath(each.executionId())))
         .toList();
     ModuleCall first = calls.get(0);
     boolean isModule =

@@ -24,13 +24,13 @@ import org.apache.maven.plugin.logging.Log;
  */
 record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster cluster) {
   /** Returns the clusters compiled from a kafka.yaml. */
-  static List<RunnableCluster> compiled(
+  static List<RunnableCluster> fromCompilation(
       CompileStep step, Compilation compilation, Optional<List<KubernetesNode>> hosts) {
     OptionCatalogues catalogues = new OptionCatalogues();
     List<RunnableCluster> clusters = new ArrayList<>();
     for (Bundle bundle : compilation.bundles()) {
       LintContext said = LintContexts.of(compilation.files().get(bundle.directory()));
-      ManifestSet set = step.manifests(bundle);
+      ManifestSet set = step.readManifests(bundle);
       ManifestModel model =
           ManifestModel.of(set, hosts.map(said::withNodes).orElse(said), catalogues);
       for (KafkaCluster cluster : model.clusters()) {

@@ -107,14 +107,14 @@ public final class SecretsMojo extends AbstractClusterMojo {
       return;
     }
     try {
-      if (UserCertificates.areIssued(files.cluster().security().orElseThrow())) {
+      if (UserCertificates.areIssuedByCertManager(files.cluster().security().orElseThrow())) {
         writeUserCertificates(files);
       } else {
-        printResult(files, directory.complete());
+        printResult(files, directory.generateMissingSecrets());
       }
       printNamespaces(files.cluster(), directory.otherNamespaces());
     } catch (IOException e) {
-      failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.reason(e));
+      failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.describeError(e));
     } catch (GeneralSecurityException e) {
       failures.add("No Secret was written to %s: %s. %s"
           .formatted(shown, e.getMessage(), fetchInstructions(files, isEmpty)));
@@ -133,7 +133,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     getLog()
         .info("Each file has a user's client settings, and the Certificate for which cert-manager"
             + " adds the key. The files are not confidential. To apply them: kubectl apply -f "
-            + RepairCommand.quoted(shown));
+            + RepairCommand.quoteIfNeeded(shown));
     for (String namespace : certificates.namespacesWithoutIssuer()) {
       getLog()
           .warn("The issuer signs only in namespace " + files.cluster().namespace()
@@ -169,7 +169,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + ".yaml (or data) leave only"
           + " password, and run this goal again");
     }
-    String certificate = RepairCommand.quoted(
+    String certificate = RepairCommand.quoteIfNeeded(
         files.module().paths().displayPath(files.committed().file()));
     if (result.isCommittable()) {
       log.info("Commit " + certificate + ", the cluster's public CA certificate:"
@@ -186,13 +186,13 @@ public final class SecretsMojo extends AbstractClusterMojo {
     }
     if (!result.kept().isEmpty()) {
       log.info("To create all missing Secrets, for example after the namespace was deleted:"
-          + " kubectl create -f " + RepairCommand.quoted(shown));
+          + " kubectl create -f " + RepairCommand.quoteIfNeeded(shown));
     }
     if (result.lacksCa()) {
       log.warn("The issuer's CA certificate is not in " + shown + ", so new Secrets lack ca.crt."
           + " When cert-manager has issued the broker certificate, fetch the CA, and run this goal"
           + " again to add it:");
-      log.warn("  " + files.directory(false).fetchCaCommand(RepairCommand.quoted(shown)));
+      log.warn("  " + files.directory(false).fetchCaCommand(RepairCommand.quoteIfNeeded(shown)));
     }
   }
 
@@ -201,7 +201,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     String shown = files.displayName();
     log.info(
         "Wrote to " + shown + ", readable only by you: " + String.join(", ", result.written()));
-    UnaryOperator<String> file = name -> RepairCommand.quoted(shown + "/" + name + ".yaml");
+    UnaryOperator<String> file = name -> RepairCommand.quoteIfNeeded(shown + "/" + name + ".yaml");
     List<String> written = result.written().stream().map(file).toList();
     String all = String.join(" -f ", written);
     // Create the CA first: if the cluster already has a CA, kubectl fails before creating the rest.
@@ -225,7 +225,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
       log.info(
           "If kubectl answers AlreadyExists, the cluster already has a different CA. Delete the new"
               + " files, fetch the Secrets of the cluster, and run this goal again:");
-      log.info("  rm %s/*.yaml %s".formatted(RepairCommand.quoted(shown), certificate));
+      log.info("  rm %s/*.yaml %s".formatted(RepairCommand.quoteIfNeeded(shown), certificate));
       log.info("  " + files.fetchCommand());
     }
   }

@@ -57,7 +57,7 @@ public final class StartMojo extends AbstractLocalMojo {
       return;
     }
     rejectManifestsProperty(module);
-    CompileStep step = step(module, outputDirectory);
+    CompileStep step = createCompileStep(module, outputDirectory);
     String subject = step.displayFile()
         + (environment == null ? "" : ", environment " + environment)
         + (localNodes == null ? "" : ", as a single node")
@@ -83,15 +83,15 @@ public final class StartMojo extends AbstractLocalMojo {
             : "";
     if (!lost.isEmpty()) {
       getLog()
-          .warn(lost + ": tests do not get the system property " + properties.name()
-              + " and must read the file");
+          .warn(lost + ": tests do not get the system property "
+              + properties.bootstrapServersPropertyName() + " and must read the file");
     }
     getLog()
-        .info("For tests: system property " + properties.name() + ", and "
+        .info("For tests: system property " + properties.bootstrapServersPropertyName() + ", and "
             + step.paths()
                 .displayPath(module.executionDirectory().resolve("local/client.properties")));
     users.ifPresent(each -> getLog()
-        .info("As a user of kafka.yaml: system property " + properties.usersName() + ", "
+        .info("As a user of kafka.yaml: system property " + properties.usersPropertyName() + ", "
             + step.paths().displayPath(each) + "/<name>.properties"));
   }
 }

@@ -28,7 +28,7 @@ final class StarterFile {
   static boolean isValidName(String name) {
     // Require a leading letter, because other YAML parsers read an all-digit name as a number.
     return name.length() <= MAX_NAME_LENGTH
-        && Names.dnsLabel(name).isEmpty()
+        && Names.checkDnsLabel(name).isEmpty()
         && Character.isLetter(name.charAt(0))
         && !RESERVED.contains(name);
   }
@@ -41,7 +41,7 @@ final class StarterFile {
    * @param schema the file name of the JSON Schema in the same directory
    */
   static String text(String name, String clusterId, String schema) {
-    return Resources.text(StarterFile.class, "starter-kafka.yaml")
+    return Resources.readText(StarterFile.class, "starter-kafka.yaml")
         .replace("@schema@", schema)
         .replace("@name@", name)
         .replace("@clusterId@", clusterId);

@@ -81,14 +81,14 @@ public final class StatusMojo extends AbstractGoalMojo {
     if (isSkipped("status", "status", skipStatus)) {
       return;
     }
-    Optional<Severity> lowest = Parameters.failOn(failOn).orElse(Optional.empty());
+    Optional<Severity> lowest = Parameters.parseFailOn(failOn).orElse(Optional.empty());
     Optional<Duration> timeout =
-        wait == null ? Optional.empty() : Optional.of(Parameters.seconds("wait", wait));
+        wait == null ? Optional.empty() : Optional.of(Parameters.parseSeconds("wait", wait));
     if (status != null && !status.isDirectory()) {
       throw new MojoFailureException("kafka-k3s.status: "
           + module().paths().displayPath(status.toPath()) + " is not a directory of saved answers");
     }
-    for (CommittedManifests committed : committed(lowest)) {
+    for (CommittedManifests committed : findCommittedManifests(lowest)) {
       report(committed, timeout, lowest);
     }
   }
@@ -103,23 +103,25 @@ public final class StatusMojo extends AbstractGoalMojo {
       isTimeout = timeout.isPresent()
           && status == null
           && !new Rollout(committed, kubectl, getLog()::info).await(timeout.get());
-      ClusterQueries queries =
-          status == null ? kubectl.limitedTo(Kubectl.TIMEOUT) : new SavedAnswers(status.toPath());
+      ClusterQueries queries = status == null
+          ? kubectl.withSharedTimeout(Kubectl.TIMEOUT)
+          : new SavedAnswers(status.toPath());
       found = Status.of(committed, queries, getLog()::info);
     } catch (ClusterUnreachableException e) {
       getLog().error(e.getMessage());
       if (!e.help().isEmpty()) {
         getLog().error("  help: " + e.help());
       }
-      fail(lowest, Severity.ERROR, e.getMessage());
+      failIfSevereEnough(lowest, Severity.ERROR, e.getMessage());
       return;
     }
     for (Problem problem : found.problems()) {
       List<String> lines = new ArrayList<>(problem.lines());
       if (!problem.rule().isEmpty()) {
-        lines.add("  explained by: " + module().explain(problem.rule()));
+        lines.add("  explained by: " + module().explainRuleCommand(problem.rule()));
       }
-      for (String command : module().explainPages(problem.help(), options(problem, committed))) {
+      for (String command :
+          module().explainPageCommands(problem.help(), explainOptions(problem, committed))) {
         lines.add("  explained by: " + command);
       }
       lines.forEach(line -> Console.print(getLog(), problem.severity(), line));
@@ -130,19 +132,19 @@ public final class StatusMojo extends AbstractGoalMojo {
       String message =
           "The rollout did not complete within " + timeout.orElseThrow().toSeconds() + " s" + cause;
       getLog().error(message);
-      fail(lowest, Severity.ERROR, message);
+      failIfSevereEnough(lowest, Severity.ERROR, message);
     }
     if (found.problems().isEmpty()) {
       getLog().info(found.summary());
     }
 
     for (Problem problem : found.problems()) {
-      fail(lowest, problem.severity(), problem.what());
+      failIfSevereEnough(lowest, problem.severity(), problem.what());
     }
   }
 
   /** Returns the {@code explain} options that select this cluster and the first affected pod. */
-  private Map<String, String> options(Problem problem, CommittedManifests committed) {
+  private Map<String, String> explainOptions(Problem problem, CommittedManifests committed) {
     Map<String, String> options = new LinkedHashMap<>();
     if (environment != null) {
       options.put("kafka-k3s.environment", environment);
@@ -153,7 +155,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     return options;
   }
 
-  private static void fail(Optional<Severity> lowest, Severity severity, String what)
+  private static void failIfSevereEnough(Optional<Severity> lowest, Severity severity, String what)
       throws MojoFailureException {
     if (lowest.isPresent() && severity.compareTo(lowest.get()) <= 0) {
       throw new MojoFailureException(what);
@@ -161,18 +163,18 @@ public final class StatusMojo extends AbstractGoalMojo {
   }
 
   /** Returns the bundle to query, or an empty list if this module has no manifests. */
-  private List<CommittedManifests> committed(Optional<Severity> lowest)
+  private List<CommittedManifests> findCommittedManifests(Optional<Severity> lowest)
       throws MojoFailureException {
     Path saved = status == null ? null : status.toPath().resolve(SavedAnswers.COMMITTED);
     ProjectPaths paths = module().paths();
     Path directory = manifests != null
-        ? module().manifests(manifests)
+        ? module().resolveManifestsPath(manifests)
         : saved != null && Files.isDirectory(saved)
             ? saved.toAbsolutePath().normalize()
             : paths.resolve(outputDirectory, CompileStep.OUTPUT_DIRECTORY);
     Findings findings = new Findings();
     List<CommittedManifests> all = Files.exists(directory)
-        ? CommittedManifests.find(directory, paths.name(directory), findings)
+        ? CommittedManifests.find(directory, paths.relativeToProject(directory), findings)
         : List.of();
     findings.sorted().forEach(finding -> getLog().debug(finding.toString()));
     List<CommittedManifests> found = all.stream()
@@ -192,7 +194,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     String none = "No manifests of Kafka in " + paths.displayPath(directory);
     getLog().info(none);
     if (isOnlyModule) {
-      fail(lowest, Severity.ERROR, none);
+      failIfSevereEnough(lowest, Severity.ERROR, none);
     }
     return List.of();
   }

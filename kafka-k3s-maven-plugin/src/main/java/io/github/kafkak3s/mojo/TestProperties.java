@@ -25,12 +25,12 @@ record TestProperties(Properties properties, String cluster) {
    * Returns the name of the property with the first listener's bootstrap servers. Append
    * {@code .<listener>} for a specific listener.
    */
-  String name() {
+  String bootstrapServersPropertyName() {
     return prefix() + "bootstrapServers";
   }
 
   /** Returns the name of the property that points to the directory of per-user client settings. */
-  String usersName() {
+  String usersPropertyName() {
     return prefix() + "users";
   }
 
@@ -54,15 +54,17 @@ record TestProperties(Properties properties, String cluster) {
   void set(Map<String, String> servers, Optional<Path> users) {
     Map<String, String> values = new LinkedHashMap<>();
     servers.forEach((listener, addresses) -> {
-      values.putIfAbsent(name(), addresses);
-      values.put(name() + "." + listener, addresses);
+      values.putIfAbsent(bootstrapServersPropertyName(), addresses);
+      values.put(bootstrapServersPropertyName() + "." + listener, addresses);
     });
-    users.ifPresent(directory -> values.put(usersName(), directory.toString()));
+    users.ifPresent(directory -> values.put(usersPropertyName(), directory.toString()));
     StringBuilder arguments =
         new StringBuilder(properties.getProperty(ARG_LINE, "").strip());
     values.forEach((name, value) -> {
       properties.setProperty(name, value);
-      arguments.append(arguments.isEmpty() ? "" : " ").append(quoted("-D" + name + "=" + value));
+      arguments
+          .append(arguments.isEmpty() ? "" : " ")
+          .append(quoteIfNeeded("-D" + name + "=" + value));
     });
     properties.setProperty(ARG_LINE, arguments.toString());
   }
@@ -71,7 +73,7 @@ record TestProperties(Properties properties, String cluster) {
    * Quotes an argument if necessary. Surefire splits {@code argLine} like a shell, and paths may
    * contain spaces.
    */
-  private static String quoted(String argument) {
+  private static String quoteIfNeeded(String argument) {
     return argument.matches("[^\\s\"']*")
         ? argument
         : '"' + argument.replace("\"", "\"'\"'\"") + '"';

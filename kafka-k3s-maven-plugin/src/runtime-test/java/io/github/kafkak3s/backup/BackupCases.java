@@ -69,20 +69,20 @@ final class BackupCases {
     this.release = release;
   }
 
-  static Stream<DynamicTest> basic(String release) {
-    return new BackupCases(release).basicAnd();
+  static Stream<DynamicTest> basicCases(String release) {
+    return new BackupCases(release).basicCasesFollowedBy();
   }
 
   static Stream<DynamicTest> withRestarts(String release) {
     BackupCases cases = new BackupCases(release);
-    return cases.basicAnd(
+    return cases.basicCasesFollowedBy(
         dynamicTest("resumes after a kill", cases::resumesAfterKill),
         dynamicTest("keeps the records when brokers crash", cases::keepsRecordsWhenBrokersCrash));
   }
 
   static Stream<DynamicTest> withFailures(String release) {
     BackupCases cases = new BackupCases(release);
-    return cases.basicAnd(
+    return cases.basicCasesFollowedBy(
         dynamicTest("keeps the provisioner from creating empty topics", cases::guardsProvisioner),
         dynamicTest("never overwrites a topic", cases::neverOverwritesTopic),
         dynamicTest("refuses expired records", cases::refusesExpiredRecords),
@@ -92,7 +92,7 @@ final class BackupCases {
         dynamicTest("prunes and checks the repository", cases::prunesAndChecks));
   }
 
-  private Stream<DynamicTest> basicAnd(DynamicTest... more) {
+  private Stream<DynamicTest> basicCasesFollowedBy(DynamicTest... more) {
     Stream<DynamicTest> basic = Stream.of(
         dynamicTest("backs up during writes", this::backsUpDuringWrites),
         dynamicTest("restores offsets and groups", this::restoresOffsetsAndGroups),
@@ -126,7 +126,7 @@ final class BackupCases {
             new NewTopic(HISTORY, 1, (short) 2)))
         .all()
         .get();
-    Run writer = cluster.workload("write", TOPICS);
+    Run writer = cluster.startWorkload("write", TOPICS);
     writeHistory();
     written = writer.awaitOutput(BackupWorkload.READY).output();
     cluster.start("backup", 0, PASSWORD).awaitExit(0);
@@ -216,7 +216,7 @@ final class BackupCases {
    * directory that belongs to no topic, which an interrupted restore can leave behind.
    */
   private void keepsRecordsWhenBrokersCrash() throws Exception {
-    Run writer = cluster.workload("write", List.of(COMPACTED));
+    Run writer = cluster.startWorkload("write", List.of(COMPACTED));
     String more = writer.awaitOutput(BackupWorkload.READY).output();
     writer.kill();
     Path orphan = Files.createDirectory(cluster.logDirectory(0, 1).resolve("orphan-0"));
@@ -231,7 +231,7 @@ final class BackupCases {
     }
     audit(List.of(PLAIN, TRANSACTIONAL));
     List<String> compacted = List.of(COMPACTED);
-    RestoreAudit.of(more, cluster.workload("read", compacted).awaitExit(0), compacted)
+    RestoreAudit.of(more, cluster.startWorkload("read", compacted).awaitExit(0), compacted)
         .assertNothingLost();
   }
 
@@ -257,7 +257,7 @@ final class BackupCases {
     String log = restore("copy", "restore/topic/orders=orders", "restore/topic/payments=copy")
         .awaitExit(NEEDS_USER);
     assertContains("A topic orders exists, and a restore never overwrites a topic", log);
-    String read = cluster.workload("read", List.of("copy")).awaitExit(0);
+    String read = cluster.startWorkload("read", List.of("copy")).awaitExit(0);
     RestoreAudit audit = RestoreAudit.of(
         written, read.replace(" copy ", " " + TRANSACTIONAL + " "), List.of(TRANSACTIONAL));
     assertEquals(audit.acknowledged(), audit.equal());
@@ -299,7 +299,9 @@ final class BackupCases {
 
   private void removesLinksWhenStopped() throws Exception {
     Run backup = cluster.start("backup", 0, PASSWORD);
-    await("the links", () -> Files.exists(links(0, 1)) || !backup.process().isAlive());
+    await(
+        "the links",
+        () -> Files.exists(linksDirectory(0, 1)) || !backup.process().isAlive());
     backup.process().toHandle().destroy();
     backup.process().waitFor();
     assertContains("The pod was stopped", backup.output());
@@ -318,7 +320,7 @@ final class BackupCases {
 
   private RestoreAudit audit(List<String> topics) throws Exception {
     RestoreAudit audit =
-        RestoreAudit.of(written, cluster.workload("read", topics).awaitExit(0), topics);
+        RestoreAudit.of(written, cluster.startWorkload("read", topics).awaitExit(0), topics);
     audit.assertNothingLost();
     return audit;
   }
@@ -346,13 +348,14 @@ final class BackupCases {
     });
   }
 
-  private Path links(int broker, int disk) {
+  private Path linksDirectory(int broker, int disk) {
     return cluster.volume(broker, disk).resolve("kafka-k3s-backup/links");
   }
 
   private void assertNoLinks() {
     for (int broker = 0; broker < 2; broker++) {
-      assertFalse(Files.exists(links(broker, 0)) || Files.exists(links(broker, 1)));
+      assertFalse(
+          Files.exists(linksDirectory(broker, 0)) || Files.exists(linksDirectory(broker, 1)));
     }
   }
 

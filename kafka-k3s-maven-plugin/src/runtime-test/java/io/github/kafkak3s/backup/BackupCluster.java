@@ -67,7 +67,7 @@ final class BackupCluster implements AutoCloseable {
     this.release = release;
     nodes = BareNodes.of(release);
     for (int id = 0; id < 2; id++) {
-      BareOptions options = (id == 0 ? nodes.combined(0, 0) : nodes.broker(id, 0))
+      BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", nodes.listener("PLAINTEXT", id))
           .with("log.dirs", logDirectory(id, 0) + "," + logDirectory(id, 1))
           .with("auto.create.topics.enable", "false")
@@ -76,7 +76,7 @@ final class BackupCluster implements AutoCloseable {
           .with("offsets.topic.replication.factor", "2")
           .with("transaction.state.log.replication.factor", "2")
           .with("transaction.state.log.min.isr", "1");
-      brokers.add(nodes.node(id, options).format().start());
+      brokers.add(nodes.createNode(id, options).format().start());
     }
     for (BareNode broker : brokers) {
       broker.awaitPort(BareNodes.CLIENT_PORT);
@@ -137,25 +137,25 @@ final class BackupCluster implements AutoCloseable {
     for (int disk = 0; disk < 2; disk++) {
       arguments.add(volume(broker, disk) + "=" + logDirectory(broker, disk));
     }
-    return java(directory, password, "io.github.kafkak3s.backup.Main", arguments);
+    return startJava(directory, password, "io.github.kafkak3s.backup.Main", arguments);
   }
 
   Run provision(String... state) throws IOException {
     Path directory = newDirectory();
     Path file = Files.write(directory.resolve("cluster.state"), List.of(state));
-    return java(
+    return startJava(
         directory,
         "",
         "io.github.kafkak3s.provision.Provision",
         List.of(file.toString(), directory.resolve("client.properties").toString()));
   }
 
-  Run workload(String command, List<String> topics) throws IOException {
+  Run startWorkload(String command, List<String> topics) throws IOException {
     Path directory = newDirectory();
     List<String> arguments =
         new ArrayList<>(List.of(directory.resolve("client.properties").toString(), command));
     arguments.addAll(topics);
-    return java(directory, "", BackupWorkload.class.getName(), arguments);
+    return startJava(directory, "", BackupWorkload.class.getName(), arguments);
   }
 
   private Path newDirectory() throws IOException {
@@ -166,7 +166,7 @@ final class BackupCluster implements AutoCloseable {
     return directory;
   }
 
-  private Run java(Path directory, String password, String mainClass, List<String> arguments)
+  private Run startJava(Path directory, String password, String mainClass, List<String> arguments)
       throws IOException {
     List<String> classpath = new ArrayList<>();
     for (String program : List.of("backup", "provision")) {

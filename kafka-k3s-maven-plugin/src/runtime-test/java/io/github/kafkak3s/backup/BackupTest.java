@@ -14,6 +14,6 @@ import org.junit.jupiter.api.condition.OS;
 class BackupTest {
   @TestFactory
   Stream<DynamicTest> backupAndRestore() {
-    return BackupCases.basic(LabBundles.RELEASE);
+    return BackupCases.basicCases(LabBundles.RELEASE);
   }
 }

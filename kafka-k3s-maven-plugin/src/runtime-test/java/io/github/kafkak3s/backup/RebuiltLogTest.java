@@ -39,36 +39,44 @@ class RebuiltLogTest {
 
   @Test
   void keepsOnlyCommittedRecordsAtTheirOffsets() throws IOException {
-    segment(0, transactional(0, 1, "committed"), transactional(1, 2, "aborted"), plain(2, "plain"));
-    segment(
+    writeSegment(
+        0,
+        transactionalBatch(0, 1, "committed"),
+        transactionalBatch(1, 2, "aborted"),
+        plainBatch(2, "plain"));
+    writeSegment(
         3,
-        marker(3, 2, ControlRecordType.ABORT),
-        transactional(4, 2, "retried"),
-        marker(5, 1, ControlRecordType.COMMIT),
-        marker(6, 2, ControlRecordType.COMMIT),
-        transactional(7, 1, "open"));
+        markerBatch(3, 2, ControlRecordType.ABORT),
+        transactionalBatch(4, 2, "retried"),
+        markerBatch(5, 1, ControlRecordType.COMMIT),
+        markerBatch(6, 2, ControlRecordType.COMMIT),
+        transactionalBatch(7, 1, "open"));
     build(8);
     assertEquals(List.of("0 committed", "2 plain", "4 retried"), records());
   }
 
   @Test
   void dropsTransactionThatCommitsAfterTheEndOffset() throws IOException {
-    segment(0, plain(0, "a"), transactional(1, 1, "late"), marker(2, 1, ControlRecordType.COMMIT));
+    writeSegment(
+        0,
+        plainBatch(0, "a"),
+        transactionalBatch(1, 1, "late"),
+        markerBatch(2, 1, ControlRecordType.COMMIT));
     build(2);
     assertEquals(List.of("0 a"), records());
   }
 
   @Test
   void ignoresTornBatchAfterTheEndOffset() throws IOException {
-    segment(0, plain(0, "a"), Arrays.copyOf(plain(1, "torn"), 30));
+    writeSegment(0, plainBatch(0, "a"), Arrays.copyOf(plainBatch(1, "torn"), 30));
     build(1);
     assertEquals(List.of("0 a"), records());
   }
 
   @Test
   void keepsGapsOfCompactionAndEndsWithEmptySegment() throws IOException {
-    segment(0, plain(5, "a"), plain(9, "b"));
-    segment(20);
+    writeSegment(0, plainBatch(5, "a"), plainBatch(9, "b"));
+    writeSegment(20);
     build(20);
     assertEquals(List.of("5 a", "9 b"), records());
     assertEquals(0, Files.size(directory.resolve("rebuilt/00000000000000000020.log")));
@@ -76,22 +84,22 @@ class RebuiltLogTest {
 
   @Test
   void rejectsSegmentsThatEndTooEarly() throws IOException {
-    segment(0, plain(0, "a"));
+    writeSegment(0, plainBatch(0, "a"));
     assertRefused("end at offset 1 instead of 2", () -> build(2));
   }
 
   @Test
   void rejectsEveryDamagedByteAndEveryTruncation() throws IOException {
-    byte[] intact = plain(1, "value");
+    byte[] intact = plainBatch(1, "value");
     for (int position = 0; position < intact.length; position++) {
       byte[] flipped = intact.clone();
       flipped[position] ^= 0x41;
-      segment(0, plain(0, "a"), Arrays.copyOf(intact, position));
+      writeSegment(0, plainBatch(0, "a"), Arrays.copyOf(intact, position));
       assertThrows(BackupException.class, () -> build(2), "truncated at " + position);
       // Skip bytes 12 to 15, the leader epoch: the checksum does not cover them, and the rebuild
       // overwrites them anyway.
       if (position < 12 || position >= 16) {
-        segment(0, plain(0, "a"), flipped);
+        writeSegment(0, plainBatch(0, "a"), flipped);
         assertThrows(BackupException.class, () -> build(2), "damaged at " + position);
       }
     }
@@ -100,8 +108,8 @@ class RebuiltLogTest {
 
   @Test
   void refusesOnlyRecordsThatRetentionWouldDelete() throws IOException {
-    segment(0, plain(0, "a"));
-    segment(1, plain(1, "b"));
+    writeSegment(0, plainBatch(0, "a"));
+    writeSegment(1, plainBatch(1, "b"));
     List<RebuiltLog> logs = List.of(build(2));
     long now = 11 * DAY;
     RetentionCheck.run("t", logs, config("delete", 10 * DAY, -1), Map.of(), now);
@@ -149,7 +157,7 @@ class RebuiltLogTest {
     return records;
   }
 
-  private void segment(long baseOffset, byte[]... batches) throws IOException {
+  private void writeSegment(long baseOffset, byte[]... batches) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (byte[] batch : batches) {
       bytes.write(batch);
@@ -160,17 +168,17 @@ class RebuiltLogTest {
         partition.resolve("0".repeat(20 - digits.length()) + digits + ".log"), bytes.toByteArray());
   }
 
-  private static byte[] plain(long offset, String value) {
+  private static byte[] plainBatch(long offset, String value) {
     return bytes(MemoryRecords.withIdempotentRecords(
         offset, Compression.NONE, 9, (short) 0, 0, 3, record(value)));
   }
 
-  private static byte[] transactional(long offset, long producer, String value) {
+  private static byte[] transactionalBatch(long offset, long producer, String value) {
     return bytes(MemoryRecords.withTransactionalRecords(
         offset, Compression.gzip().build(), producer, (short) 0, 0, 3, record(value)));
   }
 
-  private static byte[] marker(long offset, long producer, ControlRecordType type) {
+  private static byte[] markerBatch(long offset, long producer, ControlRecordType type) {
     return bytes(MemoryRecords.withEndTransactionMarker(
         offset, DAY, 3, producer, (short) 0, new EndTransactionMarker(type, 0)));
   }

@@ -59,7 +59,7 @@ class CertificateRenewalConsequences {
   private static BareOptions options(BareNodes nodes, int id, Renewal renewal) {
     String store = nodes.root().resolve("volume/keystore.pem").toString();
     BareOptions options = nodes
-        .combined(id, VOTERS)
+        .combinedNodeConfig(id, VOTERS)
         .with(
             "listeners",
             nodes.listener("PLAINTEXT", id) + ",BROKER://" + nodes.address(id) + ":" + BROKER_PORT
@@ -115,7 +115,7 @@ class CertificateRenewalConsequences {
         "tls.crt",
         identity.chainPem(),
         "ca.crt",
-        Identity.pem(identity.chain().get(1)),
+        Identity.toPem(identity.chain().get(1)),
         "keystore.pem",
         key + identity.chainPem());
     for (Map.Entry<String, String> file : files.entrySet()) {
@@ -132,7 +132,7 @@ class CertificateRenewalConsequences {
   }
 
   /** Returns the serial number of the certificate that a listener presents. */
-  private static BigInteger presented(BareNode node, int port)
+  private static BigInteger presentedSerialNumber(BareNode node, int port)
       throws IOException, GeneralSecurityException {
     X509TrustManager any = new X509TrustManager() {
       @Override
@@ -157,7 +157,7 @@ class CertificateRenewalConsequences {
   private static void awaitPresented(BareNode node, BigInteger serial) throws Exception {
     Instant end = Instant.now().plusSeconds(60);
     for (int port : List.of(BROKER_PORT, BareNodes.CONTROLLER_PORT)) {
-      while (!presented(node, port).equals(serial)) {
+      while (!presentedSerialNumber(node, port).equals(serial)) {
         assertTrue(Instant.now().isBefore(end), node.address() + ":" + port + " is not renewed");
         Thread.sleep(200);
       }
@@ -170,14 +170,14 @@ class CertificateRenewalConsequences {
    *
    * @return the killed node
    */
-  private static BareNode expire(BareNodes lab, Renewal renewal, LabClient client)
-      throws Exception {
-    Authority authority = Authority.ofTests(Authority.KeyKind.EC);
+  private static BareNode expireCertificatesAndKillLeader(
+      BareNodes lab, Renewal renewal, LabClient client) throws Exception {
+    Authority authority = Authority.createForTests(Authority.KeyKind.EC);
     List<String> names = List.of("kafka-0", "kafka-1", "kafka-2");
     X500Principal subject = new X500Principal("CN=kafka");
     List<BareNode> nodes = new ArrayList<>();
     for (int id : VOTERS) {
-      nodes.add(lab.node(id, options(lab, id, renewal)).format());
+      nodes.add(lab.createNode(id, options(lab, id, renewal)).format());
     }
     Identity first = authority.withLifetime(LIFETIME).issue(subject, names, List.of());
     mount(lab, first, "first");
@@ -204,10 +204,10 @@ class CertificateRenewalConsequences {
   /** Asserts that the quorum elects a new leader and that the killed node rejoins. */
   private static void assertOutlivesExpiry(String release, Renewal renewal) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
-      LabClient client = lab.client(VOTERS);
+      LabClient client = lab.startClient(VOTERS);
       client.setTimeoutSeconds(150);
-      BareNode killed = expire(lab, renewal, client);
-      client.with("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
+      BareNode killed = expireCertificatesAndKillLeader(lab, renewal, client);
+      client.setConfigs("default.api.timeout.ms=120000", "delivery.timeout.ms=120000");
       client.createTopic("after", 1, 1);
       assertEquals(10, client.produce("orders", 10));
       killed.start();
@@ -228,9 +228,9 @@ class CertificateRenewalConsequences {
   @Reproduces({})
   void renewalNeedsRestartWithMtlsBetweenControllers(String release) throws Exception {
     try (BareNodes lab = BareNodes.of(release)) {
-      LabClient client = lab.client(VOTERS);
-      expire(lab, Renewal.ALTERED, client);
-      client.with("default.api.timeout.ms=60000");
+      LabClient client = lab.startClient(VOTERS);
+      expireCertificatesAndKillLeader(lab, Renewal.ALTERED, client);
+      client.setConfigs("default.api.timeout.ms=60000");
       String refusal = client.expectFailure("create", "after");
       assertTrue(refusal.contains("Timeout"), refusal);
     }

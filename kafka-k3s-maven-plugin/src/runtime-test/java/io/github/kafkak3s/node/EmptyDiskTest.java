@@ -43,16 +43,16 @@ class EmptyDiskTest {
       ports.add(each.getLocalPort());
       each.close();
     }
-    Files.write(directory.resolve("hosts"), names(id -> "127.0.0.1 kafka-" + id + ".kafka"));
+    Files.write(directory.resolve("hosts"), mapNodeIds(id -> "127.0.0.1 kafka-" + id + ".kafka"));
     write("bootstrap=true");
   }
 
   @AfterEach
-  void end() {
+  void killProcesses() {
     processes.forEach(Process::destroyForcibly);
   }
 
-  private static List<String> names(IntFunction<String> name) {
+  private static List<String> mapNodeIds(IntFunction<String> name) {
     return IntStream.range(0, NODES).mapToObj(name).toList();
   }
 
@@ -71,7 +71,8 @@ class EmptyDiskTest {
   private Process start(int id) throws IOException {
     return start(
         id,
-        "controller.quorum.voters=" + String.join(",", names(each -> each + "@" + address(each))));
+        "controller.quorum.voters="
+            + String.join(",", mapNodeIds(each -> each + "@" + address(each))));
   }
 
   /** Starts the only original voter of a cluster that was scaled up to three. */
@@ -79,7 +80,7 @@ class EmptyDiskTest {
     return start(
         0,
         "controller.quorum.voters=0@" + address(0) + "\ncontroller.quorum.bootstrap.servers="
-            + String.join(",", names(this::address)));
+            + String.join(",", mapNodeIds(this::address)));
   }
 
   private String address(int id) {
@@ -121,7 +122,7 @@ class EmptyDiskTest {
     }
   }
 
-  private void assertForms() throws Exception {
+  private void assertClusterForms() throws Exception {
     for (Process process : processes) {
       assertTrue(process.waitFor(SECONDS, TimeUnit.SECONDS));
       assertEquals(0, process.exitValue());
@@ -141,7 +142,7 @@ class EmptyDiskTest {
         "kafka-1 has an empty disk, and waits until all controllers answer. kafka-0 has an empty"
             + " disk. kafka-2 does not answer (Connection refused).");
     start(2);
-    assertForms();
+    assertClusterForms();
   }
 
   @Test
@@ -154,7 +155,7 @@ class EmptyDiskTest {
         0, "cannot form a new cluster: all controllers have empty disks, but bootstrap is false.");
     // The kubelet updates the file while the container runs.
     write("bootstrap=true");
-    assertForms();
+    assertClusterForms();
   }
 
   /** Covers a Kafka node that has several disks and lost only its metadata disk. */
@@ -167,7 +168,7 @@ class EmptyDiskTest {
     awaitLog(0, "cannot form a new cluster: disks hold records of a lost one.");
     awaitLog(2, "cannot form a new cluster: disks hold records of a lost one.");
     Files.createFile(disk(2).resolve("may-format"));
-    assertForms();
+    assertClusterForms();
   }
 
   /**
@@ -181,7 +182,7 @@ class EmptyDiskTest {
     start(1);
     awaitLog(0, "waits until all controllers answer. kafka-1 has an empty disk. kafka-2 does not");
     start(2);
-    assertForms();
+    assertClusterForms();
   }
 
   /** Kafka nodes and other clients may send arbitrary bytes to the controller port. */
@@ -194,7 +195,7 @@ class EmptyDiskTest {
       talking.getOutputStream().write(new byte[100_000]);
       start(1);
       start(2);
-      assertForms();
+      assertClusterForms();
       assertTrue(silent.isBound());
     }
   }

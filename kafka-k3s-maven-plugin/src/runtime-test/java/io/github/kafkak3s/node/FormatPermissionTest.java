@@ -26,7 +26,7 @@ class FormatPermissionTest {
   @Test
   void readsPermissionForNewCluster() throws IOException {
     FormatPermission permission =
-        stored("all controllers have empty disks: this is a new cluster\n");
+        permissionWithContent("all controllers have empty disks: this is a new cluster\n");
     assertTrue(permission.hasReason(Reason.NEW_CLUSTER));
     assertFalse(permission.isBlank());
     assertEquals(Optional.empty(), permission.identity());
@@ -34,7 +34,7 @@ class FormatPermissionTest {
 
   @Test
   void readsVoterIdentity() throws IOException {
-    FormatPermission permission = stored(WITH_IDENTITY);
+    FormatPermission permission = permissionWithContent(WITH_IDENTITY);
     assertFalse(permission.hasReason(Reason.NEW_CLUSTER));
     assertEquals("id", permission.identity().orElseThrow().clusterId());
     assertEquals("0@kafka-0:9093:directory", permission.identity().orElseThrow().voters());
@@ -42,14 +42,14 @@ class FormatPermissionTest {
 
   @Test
   void grantReplacesBlankFileOfAdministrator() throws IOException {
-    FormatPermission permission = stored("");
+    FormatPermission permission = permissionWithContent("");
     assertTrue(permission.isBlank());
     permission.grant(
         Reason.QUORUM_CAUGHT_UP, Optional.of(new VoterIdentity("id", "0@kafka-0:9093:directory")));
     assertEquals(WITH_IDENTITY.lines().toList(), Files.readAllLines(disk.resolve("may-format")));
   }
 
-  private FormatPermission stored(String content) throws IOException {
+  private FormatPermission permissionWithContent(String content) throws IOException {
     Files.writeString(disk.resolve("may-format"), content);
     return new FormatPermission(disk);
   }

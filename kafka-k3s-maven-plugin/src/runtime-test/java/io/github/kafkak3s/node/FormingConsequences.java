@@ -38,7 +38,7 @@ public class FormingConsequences {
   private static void start(EmittedCluster cluster, List<String> pods) throws Exception {
     List<InitContainer> inits = new ArrayList<>();
     for (String pod : pods) {
-      inits.add(cluster.init(pod));
+      inits.add(cluster.startInitContainer(pod));
     }
     start(cluster, pods, inits);
   }
@@ -61,22 +61,22 @@ public class FormingConsequences {
     CompletableFuture.allOf(started.toArray(CompletableFuture[]::new)).join();
   }
 
-  private static void print(String what, long begin) {
+  private static void printElapsedTime(String what, long begin) {
     System.out.printf("  %s: %d s%n", what, (System.nanoTime() - begin) / 1_000_000_000);
   }
 
   /** Kills a running node, empties its disk and restarts its pod. */
-  private static void replace(EmittedCluster cluster, LiveTraffic traffic, String pod, String what)
-      throws Exception {
-    traffic.nextPause();
+  private static void replaceDisk(
+      EmittedCluster cluster, LiveTraffic traffic, String pod, String what) throws Exception {
+    traffic.takeLongestGapMillis();
     cluster.node(pod).kill().loseDisk();
     long begin = System.nanoTime();
     start(cluster, List.of(pod));
-    print(what + " has lost its disk, until it is formatted", begin);
-    settle(cluster, traffic, List.of(pod), what + " has lost its disk", begin);
+    printElapsedTime(what + " has lost its disk, until it is formatted", begin);
+    awaitRecovery(cluster, traffic, List.of(pod), what + " has lost its disk", begin);
   }
 
-  private static void settle(
+  private static void awaitRecovery(
       EmittedCluster cluster, LiveTraffic traffic, List<String> pods, String what, long begin)
       throws Exception {
     for (String pod : pods) {
@@ -84,17 +84,19 @@ public class FormingConsequences {
     }
     traffic.awaitWrites();
     traffic.awaitSettled(120_000);
-    print(what + ", until all is in sync; longest pause " + traffic.nextPause() + " ms", begin);
+    printElapsedTime(
+        what + ", until all is in sync; longest pause " + traffic.takeLongestGapMillis() + " ms",
+        begin);
   }
 
   /** Returns the pod of the active controller. */
   private static String leader(EmittedCluster cluster) throws Exception {
-    LabClient client = cluster.as(cluster.plainClient(9092));
+    LabClient client = cluster.connectAs(cluster.plainClient(9092));
     return "kafka-" + client.awaitQuorum(THREE.size(), THREE.size()).leader();
   }
 
   private static void assertNothingLost(LiveTraffic traffic) {
-    Traffic all = traffic.end();
+    Traffic all = traffic.stopAndVerify();
     System.out.println(all);
     assertEquals(0, all.lost());
   }
@@ -108,29 +110,29 @@ public class FormingConsequences {
       long begin = System.nanoTime();
       start(cluster, THREE);
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
-      print("first start, until clients write", begin);
+      printElapsedTime("first start, until clients write", begin);
       traffic.awaitSettled(60_000);
       String leader = leader(cluster);
       List<String> others = new ArrayList<>(THREE);
       others.remove(leader);
-      replace(cluster, traffic, others.get(0), "a follower");
-      replace(cluster, traffic, leader(cluster), "the active controller");
+      replaceDisk(cluster, traffic, others.get(0), "a follower");
+      replaceDisk(cluster, traffic, leader(cluster), "the active controller");
 
       // While the third voter is down, the controller that lost its disk cannot determine which
       // metadata was committed, so it must wait.
-      traffic.nextPause();
+      traffic.takeLongestGapMillis();
       String away = others.get(1);
       String lost = others.get(0);
       cluster.node(away).kill();
       cluster.node(lost).kill().loseDisk();
-      InitContainer init = cluster.init(lost);
+      InitContainer init = cluster.startInitContainer(lost);
       init.awaitLastLine("has an empty disk, and waits until the others have a leader");
       Thread.sleep(10_000);
       assertTrue(init.isRunning(), init.log());
       begin = System.nanoTime();
       cluster.node(away).start();
       start(cluster, List.of(lost), List.of(init));
-      settle(cluster, traffic, others, "the third voter is back", begin);
+      awaitRecovery(cluster, traffic, others, "the third voter is back", begin);
       assertNothingLost(traffic);
     }
   }
@@ -153,7 +155,7 @@ public class FormingConsequences {
       EmittedCluster.awaitReady(cluster.node("kafka-0"));
       EmittedCluster.awaitReady(cluster.node("kafka-1"));
       cluster.node("kafka-2").kill().loseDisk();
-      BareNode.ProcessResult ended = cluster.init("kafka-2").await();
+      BareNode.ProcessResult ended = cluster.startInitContainer("kafka-2").await();
       assertEquals(0, ended.exit(), ended::toString);
       assertTrue(ended.output().contains("the other controllers run and have all metadata"));
     }
@@ -172,9 +174,9 @@ public class FormingConsequences {
       start(cluster, THREE);
       String pod = leader(cluster).equals("kafka-0") ? "kafka-1" : "kafka-0";
       cluster.node(pod).stop().loseDisk();
-      InitContainer init = cluster.init(pod);
+      InitContainer init = cluster.startInitContainer(pod);
       init.awaitLastLine("waits until the leader appends a record, .* or for a new topic");
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       client.createTopic("new", 1, 2);
       start(cluster, List.of(pod), List.of(init));
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
@@ -190,16 +192,16 @@ public class FormingConsequences {
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       List<InitContainer> inits = new ArrayList<>();
       for (String pod : THREE) {
-        inits.add(cluster.init(pod));
+        inits.add(cluster.startInitContainer(pod));
         Thread.sleep(5_000);
       }
       inits.get(1).awaitLastLine("formats its disk: all controllers have empty disks");
       inits.get(1).kill();
       long begin = System.nanoTime();
-      inits.set(1, cluster.init(THREE.get(1)));
+      inits.set(1, cluster.startInitContainer(THREE.get(1)));
       start(cluster, THREE, inits);
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
-      print("one is killed when it may format its disk, until clients write", begin);
+      printElapsedTime("one is killed when it may format its disk, until clients write", begin);
       assertNothingLost(traffic);
     }
   }
@@ -223,7 +225,7 @@ public class FormingConsequences {
       List<InitContainer> inits = new ArrayList<>();
       for (String pod : lost) {
         cluster.node(pod).loseDisk();
-        inits.add(cluster.init(pod));
+        inits.add(cluster.startInitContainer(pod));
       }
       for (InitContainer init : inits) {
         init.awaitLastLine("waits until the others have a leader");
@@ -233,7 +235,7 @@ public class FormingConsequences {
       long begin = System.nanoTime();
       Files.createFile(cluster.node(lost.get(0)).disk().resolve("may-format"));
       start(cluster, lost, inits);
-      settle(cluster, traffic, lost, "two lost disks, after one touch", begin);
+      awaitRecovery(cluster, traffic, lost, "two lost disks, after one touch", begin);
       assertNothingLost(traffic);
 
       for (String pod : THREE) {
@@ -245,7 +247,7 @@ public class FormingConsequences {
       begin = System.nanoTime();
       start(cluster, THREE);
       cluster.write("later", cluster.plainClient(9092)).close();
-      print("all disks are lost, until clients write to a new cluster", begin);
+      printElapsedTime("all disks are lost, until clients write to a new cluster", begin);
     }
   }
 
@@ -259,7 +261,7 @@ public class FormingConsequences {
   void scaledUpClusterRecoversFromDiskLoss(String release) throws Exception {
     System.out.println("Kafka " + release);
     String three = yaml(release, 3);
-    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release, 1), three)) {
+    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, yaml(release, 1), three)) {
       start(cluster, List.of("kafka-0"));
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
       cluster.change(three);
@@ -268,8 +270,8 @@ public class FormingConsequences {
       program.join();
       traffic.awaitSettled(120_000);
       for (String pod : List.of("kafka-0", "kafka-1")) {
-        replace(cluster, traffic, pod, pod);
-        LabClient client = cluster.as(cluster.plainClient(9092));
+        replaceDisk(cluster, traffic, pod, pod);
+        LabClient client = cluster.connectAs(cluster.plainClient(9092));
         assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       }
       assertNothingLost(traffic);

@@ -37,7 +37,7 @@ class MountedCertificateTest {
 
   @BeforeEach
   void mountInitialCertificate() throws GeneralSecurityException, IOException {
-    authority = Authority.lasting("kafka");
+    authority = Authority.createForCluster("kafka");
     first = mount(authority, "CN=kafka", PODS);
     trust(authority);
   }
@@ -46,7 +46,7 @@ class MountedCertificateTest {
   void usesRenewedCertificateEvenWithDifferentKeyType() throws Exception {
     start();
     assertUsed(mount(authority, "CN=kafka", PODS, "further.example.org"));
-    Authority rsa = Authority.ofTests(Authority.KeyKind.RSA);
+    Authority rsa = Authority.createForTests(Authority.KeyKind.RSA);
     trust(authority, rsa);
     assertEquals(2, factory.truststore().size());
     assertUsed(mount(rsa, "CN=kafka", "kafka-0.kafka.kafka.svc"));
@@ -58,7 +58,7 @@ class MountedCertificateTest {
   @Test
   void recordsCaChangeWithoutOverlapAndKeepsItAfterRenewal() throws Exception {
     start();
-    Authority other = authority.another();
+    Authority other = authority.createUnrelatedCaWithSameName();
     trust(other);
     assertUsed(mount(other, "CN=kafka", PODS));
     String change = state().lines().toList().get(1);
@@ -92,7 +92,7 @@ class MountedCertificateTest {
     start();
     mount(authority.withLifetime(Duration.ofSeconds(-1)), "CN=kafka", PODS);
     assertRefused("tls.crt expired on 20");
-    mount(authority.another(), "CN=kafka", PODS);
+    mount(authority.createUnrelatedCaWithSameName(), "CN=kafka", PODS);
     assertRefused("other nodes would reject tls.crt with this ca.crt");
     mount(authority, "CN=other", PODS);
     assertRefused("its principal is User:CN=other, but super.users has User:CN=kafka");
@@ -104,9 +104,9 @@ class MountedCertificateTest {
 
   @Test
   void externalListenerMayChangeCaAndSubject() throws Exception {
-    mount(authority.another(), "CN=example.org", PODS);
+    mount(authority.createUnrelatedCaWithSameName(), "CN=example.org", PODS);
     start();
-    assertUsed(mount(authority.another(), "", PODS));
+    assertUsed(mount(authority.createUnrelatedCaWithSameName(), "", PODS));
     assertFalse(state().contains("The CA in"), state());
   }
 
@@ -165,7 +165,7 @@ class MountedCertificateTest {
   private void trust(Authority... authorities) throws GeneralSecurityException, IOException {
     StringBuilder text = new StringBuilder();
     for (Authority each : authorities) {
-      text.append(Identity.pem(each.certificate()));
+      text.append(Identity.toPem(each.certificate()));
     }
     write("ca.crt", text.toString());
   }

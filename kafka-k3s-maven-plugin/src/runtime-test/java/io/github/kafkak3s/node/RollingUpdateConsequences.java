@@ -34,28 +34,30 @@ class RollingUpdateConsequences {
 
   @Reproduces({})
   void brokerIsReadyOnlyWhenReplicasAreInSync(String release) throws Exception {
-    RollingUpdateTest.assertWaits(release);
+    RollingUpdateTest.assertReadinessWaitsForReplicas(release);
   }
 
   @Reproduces("KK7003")
   void writesStopWithTcpReadinessProbe(String release) throws Exception {
     Path bundle = Path.of("target", "lab-bundles", "port-probe").toAbsolutePath();
-    ManifestModel byPort = LocalBundles.changed(
-        CaseFiles.texts(GoldenBundles.deploy("smallest")),
+    ManifestModel byPort = LocalBundles.loadWithChange(
+        CaseFiles.readFiles(GoldenBundles.compileToDirectory("smallest")),
         bundle,
         text -> text.replace(
             PROBE, "readinessProbe:\n            tcpSocket:\n              port: replication"));
-    assertEquals(1, fewestInSync("by port", byPort, release, false));
+    assertEquals(1, smallestIsrDuringUpdate("by port", byPort, release, false));
   }
 
   @Reproduces({})
   void writesContinueWithInSyncReadinessProbe(String release) throws Exception {
-    assertEquals(2, fewestInSync("in sync", LocalBundles.golden("smallest"), release, true));
+    assertEquals(
+        2, smallestIsrDuringUpdate("in sync", LocalBundles.loadGolden("smallest"), release, true));
   }
 
   @Reproduces({})
   void writesContinueOnASecuredCluster(String release) throws Exception {
-    assertEquals(2, fewestInSync("secured", LocalBundles.golden("secured"), release, true));
+    assertEquals(
+        2, smallestIsrDuringUpdate("secured", LocalBundles.loadGolden("secured"), release, true));
   }
 
   /**
@@ -64,8 +66,8 @@ class RollingUpdateConsequences {
    * @param waits whether the update waits for the lagging broker; if so, the throttle is lifted
    *     after a minute, otherwise when the last pod is down
    */
-  private static int fewestInSync(String name, ManifestModel bundle, String release, boolean waits)
-      throws Exception {
+  private static int smallestIsrDuringUpdate(
+      String name, ManifestModel bundle, String release, boolean waits) throws Exception {
     try (UpdatedCluster cluster = UpdatedCluster.of(bundle, release);
         LiveTraffic traffic = cluster.write("live")) {
       cluster.fill("live", 12);
@@ -74,7 +76,7 @@ class RollingUpdateConsequences {
       LabClient client = cluster.client();
       client.awaitQuorum(3, 3);
       traffic.awaitWrites();
-      traffic.nextPause();
+      traffic.takeLongestGapMillis();
       long begin = System.nanoTime();
       AtomicInteger fewest = new AtomicInteger(3);
       AtomicInteger downs = new AtomicInteger();
@@ -90,8 +92,8 @@ class RollingUpdateConsequences {
       });
       copying.join();
       traffic.awaitWrites();
-      long pause = traffic.nextPause();
-      Traffic seen = traffic.end();
+      long pause = traffic.takeLongestGapMillis();
+      Traffic seen = traffic.stopAndVerify();
       System.out.printf(
           "Kafka %s, ready %s: longest pause %s ms, %s of %s records failed, %s lost, update %s s%n",
           release,

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.condition.OS;
 class RollingUpdateTest {
   @Test
   void brokerIsReadyOnlyWhenReplicasAreInSync() throws Exception {
-    assertWaits(LabBundles.RELEASE);
+    assertReadinessWaitsForReplicas(LabBundles.RELEASE);
   }
 
   /**
    * Checks readiness after a disk loss, with one broker permanently down, and after a full restart.
    */
-  static void assertWaits(String release) throws Exception {
-    try (UpdatedCluster cluster = UpdatedCluster.of(LocalBundles.golden("smallest"), release)) {
+  static void assertReadinessWaitsForReplicas(String release) throws Exception {
+    try (UpdatedCluster cluster = UpdatedCluster.of(LocalBundles.loadGolden("smallest"), release)) {
       LabClient client = cluster.client();
       client.createTopic("orders", 2, 3);
       cluster.fill("orders", 8);

@@ -46,7 +46,7 @@ public class GrowthConsequences {
     return KAFKA_YAML.formatted(release, nodes == 1, nodes);
   }
 
-  private static double seconds(long since) {
+  private static double secondsSince(long since) {
     return (System.nanoTime() - since) / 100_000_000 / 10.0;
   }
 
@@ -71,16 +71,17 @@ public class GrowthConsequences {
 
   private static void grow(String release, String more, Options options) throws Exception {
     String three = yaml(release, 3) + more;
-    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release, 1) + more, three)) {
+    try (EmittedCluster cluster =
+        EmittedCluster.forScaleUp(release, yaml(release, 1) + more, three)) {
       cluster.boot();
       cluster.provision();
-      LabClient client = cluster.as(options.of(cluster));
+      LabClient client = cluster.connectAs(options.of(cluster));
       client.createTopic("old", 12, 1);
       client.produce("old", 1000);
       client.produceInTransaction("old", 10);
       assertEquals(1000, client.consume("old", "readers", 1000));
       LiveTraffic traffic = cluster.write("live", options.of(cluster));
-      traffic.nextPause();
+      traffic.takeLongestGapMillis();
 
       long begin = System.nanoTime();
       cluster.change(three);
@@ -89,18 +90,18 @@ public class GrowthConsequences {
       for (String pod : List.of("kafka-1", "kafka-2")) {
         EmittedCluster.awaitReady(cluster.node(pod));
       }
-      double ready = seconds(begin);
-      final long join = traffic.nextPause();
+      double ready = secondsSince(begin);
+      final long join = traffic.takeLongestGapMillis();
       cluster.node("kafka-0").stop().start();
       EmittedCluster.awaitReady(cluster.node("kafka-0"));
       traffic.awaitWrites();
-      final long restart = traffic.nextPause();
+      final long restart = traffic.takeLongestGapMillis();
       final String said = program.join();
-      double done = seconds(begin);
+      double done = secondsSince(begin);
       traffic.awaitWrites();
-      final long copy = traffic.nextPause();
+      final long copy = traffic.takeLongestGapMillis();
 
-      client = cluster.as(options.of(cluster));
+      client = cluster.connectAs(options.of(cluster));
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
       Map<Integer, Integer> firsts = new TreeMap<>();
       for (String topic : TOPICS) {
@@ -119,7 +120,7 @@ public class GrowthConsequences {
 
       cluster.node("kafka-0").kill();
       traffic.awaitWrites();
-      final long kill = traffic.nextPause();
+      final long kill = traffic.takeLongestGapMillis();
       assertEquals(1000, client.consume("old", "others", 1000));
       Traffic seen = assertNothingLost(traffic);
       System.out.printf(
@@ -140,7 +141,7 @@ public class GrowthConsequences {
   }
 
   /** Starts the new pods and, once they are ready, restarts the old pods, as Kubernetes does. */
-  private static void sync(EmittedCluster cluster, LiveTraffic traffic, int from, int to)
+  private static void rollOutNewPods(EmittedCluster cluster, LiveTraffic traffic, int from, int to)
       throws Exception {
     for (int pod = from; pod < to; pod++) {
       cluster.format("kafka-" + pod);
@@ -159,7 +160,7 @@ public class GrowthConsequences {
 
   /** Stops the traffic and asserts that no acknowledged record was lost. */
   static Traffic assertNothingLost(LiveTraffic traffic) {
-    Traffic seen = traffic.end();
+    Traffic seen = traffic.stopAndVerify();
     assertTrue(seen.acknowledged() > 0, seen::toString);
     assertEquals(0, seen.lost(), seen::toString);
     return seen;
@@ -170,14 +171,14 @@ public class GrowthConsequences {
       from = "4.1")
   void scalesFromThreeNodesToFive(String release) throws Exception {
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
-    try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
+    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
       cluster.boot();
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
       cluster.change(yaml(release, 5));
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
-      sync(cluster, traffic, 3, 5);
+      rollOutNewPods(cluster, traffic, 3, 5);
       program.join();
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       assertEquals(Set.of(0, 1, 2, 3, 4), client.awaitQuorum(5, 5).voters());
       cluster.node("kafka-0").kill();
       cluster.node("kafka-3").kill();
@@ -193,13 +194,13 @@ public class GrowthConsequences {
   void scalesBackFromFiveNodesToThree(String release) throws Exception {
     LabKubectl.assumeTools(release);
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
-    try (EmittedCluster cluster = EmittedCluster.growing(release, three, yaml(release, 5))) {
+    try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
       cluster.boot();
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
       cluster.change(yaml(release, 5));
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(List.of("kafka-3", "kafka-4"));
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       client.awaitQuorum(5, 5);
       program.join();
 
@@ -239,13 +240,13 @@ public class GrowthConsequences {
   void scalesDedicatedControllersToThree(String release) throws Exception {
     String three = dedicatedRolesYaml(release, false, 3, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
+        EmittedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
       cluster.boot();
       LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
       cluster.change(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(List.of("kafka-controllers-1", "kafka-controllers-2"));
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       client.awaitQuorum(3, 3);
       program.join();
       cluster.roll(traffic);
@@ -264,9 +265,9 @@ public class GrowthConsequences {
   void scalesDedicatedBrokersToThree(String release) throws Exception {
     String three = dedicatedRolesYaml(release, false, 1, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
+        EmittedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 1), three)) {
       cluster.boot();
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       client.createTopic("old", 12, 1);
       client.produce("old", 1000);
       assertEquals(1000, client.consume("old", "readers", 1000));

@@ -48,9 +48,9 @@ class InterruptedGrowthConsequences {
   private static void scaleUpWhileKilling(String victim, String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {
+        EmittedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
       cluster.boot();
-      LabClient client = cluster.as(cluster.plainClient(9092));
+      LabClient client = cluster.connectAs(cluster.plainClient(9092));
       client.createTopic("old", 12, 1, "leader.replication.throttled.replicas=*");
       client.produce("old", OLD_RECORDS);
       client.alterBroker(0, COPY_RATE, "20000");
@@ -104,11 +104,11 @@ class InterruptedGrowthConsequences {
   private static void kill(String when, String pod, EmittedCluster cluster, LiveTraffic traffic)
       throws Exception {
     traffic.awaitWrites();
-    traffic.nextPause();
+    traffic.takeLongestGapMillis();
     cluster.killProvisioning();
     cluster.node(pod).kill();
     boolean continues = traffic.writesWithin(MAX_FAILOVER);
-    long pause = traffic.nextPause();
+    long pause = traffic.takeLongestGapMillis();
     cluster.node(pod).start();
     traffic.awaitWrites();
     System.out.printf(

@@ -99,9 +99,10 @@ class PlannerPropertiesTest {
     Scenario scenario = new Scenario(seed);
     scenario.settle(plan -> plan.moves().forEach((partition, target) -> {
       int factor = scenario.goals.replicationFactor(partition);
-      int before = SimulatedCluster.inSync(partition).size();
-      int after =
-          SimulatedCluster.inSync(SimulatedCluster.moved(partition, target)).size();
+      int before = SimulatedCluster.inSyncReplicas(partition).size();
+      int after = SimulatedCluster.inSyncReplicas(
+              SimulatedCluster.afterReassignment(partition, target))
+          .size();
       assertTrue(partition.hasLeader());
       assertTrue(after >= Math.min(before, factor), partition.replicas() + " to " + target);
       assertEquals(target.size(), Set.copyOf(target).size());

@@ -52,7 +52,7 @@ final class ProvisionCases {
   }
 
   /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
-  static Stream<DynamicTest> on(String release) throws Exception {
+  static Stream<DynamicTest> casesFor(String release) throws Exception {
     BareNodes nodes = BareNodes.of(release);
     URLClassLoader classes = new URLClassLoader(
         Stream.concat(Stream.of(PROGRAM), Classpath.of("kafka-" + release).jars().stream())
@@ -62,14 +62,15 @@ final class ProvisionCases {
     ProvisionCases cases = new ProvisionCases(
         nodes, classes.loadClass(MAIN).getMethod("run", String[].class, PrintStream.class));
     return Stream.of(
-            dynamicTest("waits for a cluster that is not up yet", cases::waits),
-            dynamicTest("creates topics, and changes nothing in a second run", cases::creates),
+            dynamicTest("waits for a cluster that is not up yet", cases::waitsForCluster),
+            dynamicTest(
+                "creates topics, and changes nothing in a second run", cases::createsTopics),
             dynamicTest("changes configs and removes undeclared overrides", cases::changesConfigs),
             dynamicTest("adds partitions but refuses to remove them", cases::changesPartitions),
             dynamicTest(
                 "refuses a lower replication factor but applies other changes",
                 cases::refusesFactor),
-            dynamicTest("deletes only topics that are declared absent", cases::deletes),
+            dynamicTest("deletes only topics that are declared absent", cases::deletesAbsentTopics),
             dynamicTest("accepts unusual topic names", cases::acceptsUnusualNames),
             dynamicTest("applies other topics when one fails", cases::continuesAfterFailure),
             dynamicTest("tolerates a concurrent run", cases::toleratesConcurrentRun),
@@ -87,12 +88,12 @@ final class ProvisionCases {
   }
 
   /** Runs the provisioner as a separate process, as in a pod. */
-  private void waits() throws Exception {
+  private void waitsForCluster() throws Exception {
     String address = nodes.address(0);
-    BareNode node = nodes.node(
+    BareNode node = nodes.createNode(
         0,
         nodes
-            .combined(0, 0)
+            .combinedNodeConfig(0, 0)
             .with("advertised.listeners", "PLAINTEXT://" + address + ":" + BareNodes.CLIENT_PORT)
             .with("offsets.topic.replication.factor", "1")
             .with("transaction.state.log.replication.factor", "1")
@@ -122,10 +123,10 @@ final class ProvisionCases {
     List<String> lines = Files.readAllLines(log);
     assertTrue(lines.contains("create topic first partitions=2 replicas=1"), lines::toString);
     assertTrue(lines.contains(DONE.strip()), lines::toString);
-    client = nodes.client(0);
+    client = nodes.startClient(0);
   }
 
-  private void creates() throws Exception {
+  private void createsTopics() throws Exception {
     String[] state = {
       "default min.insync.replicas=1",
       "topic orders.placed partitions=3 retention.ms=86400000",
@@ -182,7 +183,7 @@ final class ProvisionCases {
         run(IMPOSSIBLE, "topic single replicas=0 retention.ms=5"));
   }
 
-  private void deletes() throws Exception {
+  private void deletesAbsentTopics() throws Exception {
     run(0, "topic kept", "topic gone.soon");
     assertEquals(DONE, run(0, "topic kept"));
     assertEquals(new LabClient.Topic(1, 1), client.describeTopic("gone.soon"));

@@ -18,17 +18,17 @@ class ProvisionConsequences {
 
   @TestFactory
   Stream<DynamicContainer> topics() {
-    return onEach(ProvisionCases::on);
+    return onEach(ProvisionCases::casesFor);
   }
 
   @TestFactory
   Stream<DynamicContainer> users() {
-    return onEach(ProvisionUserCases::on);
+    return onEach(ProvisionUserCases::casesFor);
   }
 
   @TestFactory
   Stream<DynamicContainer> moves() {
-    return onEach(ProvisionMoveCases::on);
+    return onEach(ProvisionMoveCases::casesFor);
   }
 
   private static Stream<DynamicContainer> onEach(Cases cases) {

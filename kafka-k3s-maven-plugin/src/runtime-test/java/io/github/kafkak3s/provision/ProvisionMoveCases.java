@@ -75,7 +75,7 @@ final class ProvisionMoveCases {
   }
 
   /** Returns the cases for a Kafka release; the brokers run until the stream is closed. */
-  static Stream<DynamicTest> on(String release) throws Exception {
+  static Stream<DynamicTest> casesFor(String release) throws Exception {
     ProvisionMoveCases cases = new ProvisionMoveCases(BareNodes.of(release));
     return Stream.of(
             dynamicTest("leaves an undeclared new broker empty", cases::leavesNewBrokerEmpty),
@@ -92,13 +92,13 @@ final class ProvisionMoveCases {
 
   private void leavesNewBrokerEmpty() throws Exception {
     for (int id = 0; id < 4; id++) {
-      BareOptions options = (id == 0 ? nodes.combined(0, 0) : nodes.broker(id, 0))
+      BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(id, 0))
           .with("advertised.listeners", "PLAINTEXT://" + address(id));
       if (id == 3) {
         options =
             options.with("log.dirs", options.get("log.dirs") + "," + nodes.root() + "/second");
       }
-      brokers.add(nodes.node(id, options).format().start());
+      brokers.add(nodes.createNode(id, options).format().start());
     }
     await(() -> admin.describeCluster().nodes().get().size() == 4);
     admin
@@ -128,13 +128,13 @@ final class ProvisionMoveCases {
     for (Future<RecordMetadata> write : writes) {
       write.get();
     }
-    assertFalse(start(ORDERS, CACHE).end(0).contains("move "));
+    assertFalse(start(ORDERS, CACHE).awaitExit(0).contains("move "));
   }
 
   private void fillsAddedBroker() throws Exception {
     start(ORDERS, CACHE, "added 3", SLOW).killAfter("move ");
     assertCacheIsWritableDuringItsCopy();
-    start(ORDERS, CACHE, "added 3").end(0);
+    start(ORDERS, CACHE, "added 3").awaitExit(0);
     assertBalanced();
     assertNoThrottlesOrMarks();
     await(() -> partitions("orders").stream()
@@ -164,13 +164,13 @@ final class ProvisionMoveCases {
             Optional.of(new NewPartitionReassignment(List.of(0, 1, 2)))))
         .all()
         .get();
-    assertFalse(start(ORDERS, CACHE, "added 3").end(0).contains("move "));
+    assertFalse(start(ORDERS, CACHE, "added 3").awaitExit(0).contains("move "));
     assertEquals(2, replicaCounts("orders").get(3));
   }
 
   private void cancelsRevertedDrain() throws Exception {
     start(ORDERS, CACHE, "drain 3", SLOW).killAfter("move ");
-    String log = start(ORDERS, CACHE).end(0);
+    String log = start(ORDERS, CACHE).awaitExit(0);
     assertTrue(log.contains("cancel the copy of "), log);
     assertBalanced();
     assertNoThrottlesOrMarks();
@@ -192,11 +192,11 @@ final class ProvisionMoveCases {
   }
 
   /**
-   * Tests that a drained broker gets replicas again even though the desired state has no {@code
-   * added} line, as is the case after {@code git revert}.
+   * Tests that a drained broker gets replicas again even though the desired state has no
+   * {@code added} line, as is the case after {@code git revert}.
    */
   private void refillsAfterRevert() throws Exception {
-    start(ORDERS, CACHE).end(0);
+    start(ORDERS, CACHE).awaitExit(0);
     assertEquals(3, replicaCounts("orders").get(3));
     assertEquals(1, replicaCounts("cache").get(3));
     assertNoThrottlesOrMarks();
@@ -204,17 +204,17 @@ final class ProvisionMoveCases {
 
   private void changesFactor() throws Exception {
     String lower = "topic orders partitions=4 replicas=2";
-    String refused = start(lower, CACHE).end(2);
+    String refused = start(lower, CACHE).awaitExit(2);
     assertTrue(refused.contains("Topic orders has the replication factor 3, but 2 is"), refused);
-    start(lower, "shrink orders", CACHE).end(0);
+    start(lower, "shrink orders", CACHE).awaitExit(0);
     partitions("orders").forEach(each -> assertEquals(2, each.replicas().size()));
-    start(ORDERS, CACHE).end(0);
+    start(ORDERS, CACHE).awaitExit(0);
     partitions("orders").forEach(each -> assertEquals(3, each.isr().size()));
   }
 
   private void reportsEarlyRemoval() throws Exception {
     brokers.get(3).stop();
-    String log = start(ORDERS, CACHE, "removed 3").end(1);
+    String log = start(ORDERS, CACHE, "removed 3").awaitExit(1);
     assertTrue(log.contains("Only a removed broker has the records of cache-"), log);
     assertFalse(log.contains("unregister broker"), log);
     assertEquals(Map.of(0, 4, 1, 4, 2, 4), replicaCounts("orders"));
@@ -222,10 +222,10 @@ final class ProvisionMoveCases {
 
   private void unregistersBroker() throws Exception {
     brokers.get(3).startAndAwaitClientPort();
-    assertTrue(start(ORDERS, CACHE, "drain 3").end(0).contains("broker 3 is empty"));
+    assertTrue(start(ORDERS, CACHE, "drain 3").awaitExit(0).contains("broker 3 is empty"));
     brokers.get(3).stop();
-    assertTrue(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker 3"));
-    assertFalse(start(ORDERS, CACHE, "removed 3").end(0).contains("unregister broker"));
+    assertTrue(start(ORDERS, CACHE, "removed 3").awaitExit(0).contains("unregister broker 3"));
+    assertFalse(start(ORDERS, CACHE, "removed 3").awaitExit(0).contains("unregister broker"));
     for (String topic : List.of("orders", "cache")) {
       for (int number = 0; number < 4; number++) {
         TopicPartition id = new TopicPartition(topic, number);
@@ -342,7 +342,7 @@ final class ProvisionMoveCases {
     }
 
     /** Waits for an exit code, and returns the log. */
-    String end(int exit) throws Exception {
+    String awaitExit(int exit) throws Exception {
       boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       kill();
       String output = Files.readString(log);

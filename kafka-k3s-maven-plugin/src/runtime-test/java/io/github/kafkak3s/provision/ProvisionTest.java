@@ -14,6 +14,6 @@ import org.junit.jupiter.api.condition.OS;
 class ProvisionTest {
   @TestFactory
   Stream<DynamicTest> topics() throws Exception {
-    return ProvisionCases.on(LabBundles.RELEASE);
+    return ProvisionCases.casesFor(LabBundles.RELEASE);
   }
 }

@@ -68,7 +68,7 @@ final class ProvisionUserCases {
   }
 
   /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
-  static Stream<DynamicTest> on(String release) throws Exception {
+  static Stream<DynamicTest> casesFor(String release) throws Exception {
     // Kafka's SCRAM client formats numbers in the default locale; brokers reject non-ASCII digits.
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
@@ -76,14 +76,16 @@ final class ProvisionUserCases {
     ProvisionUserCases cases =
         new ProvisionUserCases(directory, cluster("secured", release, directory));
     return Stream.of(
-            dynamicTest("waits for a cluster that is not up yet", cases::waits),
-            dynamicTest("creates a user, and changes nothing in a second run", cases::creates),
+            dynamicTest("waits for a cluster that is not up yet", cases::waitsForCluster),
+            dynamicTest("creates a user, and changes nothing in a second run", cases::createsUser),
             dynamicTest("sets only the password that changed", cases::changesPassword),
             dynamicTest("grants and revokes permissions", cases::changesPermissions),
-            dynamicTest("denies access, optionally per host", cases::denies),
+            dynamicTest("denies access, optionally per host", cases::deniesAccess),
             dynamicTest("changes and removes quotas", cases::changesQuotas),
             dynamicTest("adds deny rules first and removes them last", cases::changesDenials),
-            dynamicTest("deletes the password, ACLs and quotas of an absent user", cases::deletes),
+            dynamicTest(
+                "deletes the password, ACLs and quotas of an absent user",
+                cases::deletesAbsentUser),
             dynamicTest("deletes passwords of two mechanisms", cases::deletesBothMechanisms),
             dynamicTest("reports an untrusted certificate", cases::reportsUntrustedCertificate),
             dynamicTest("accepts unusual names and passwords", cases::acceptsUnusualCredentials),
@@ -103,7 +105,7 @@ final class ProvisionUserCases {
 
   private static LocalCluster cluster(String bundle, String release, Path directory)
       throws Exception {
-    ManifestModel observed = LocalBundles.golden(bundle);
+    ManifestModel observed = LocalBundles.loadGolden(bundle);
     return LocalCluster.prepare(
         observed,
         observed.clusters().get(0),
@@ -111,15 +113,15 @@ final class ProvisionUserCases {
         new LocalSettings(directory.resolve(bundle), Addressing.OWN_PORTS, Optional.empty(), true));
   }
 
-  private void waits() throws Exception {
+  private void waitsForCluster() throws Exception {
     declare("early", "first");
     Run run = start("user early");
     run.awaitLine("waiting for the cluster: ");
     LocalBundles.startAndAwaitReady(cluster);
-    assertEquals(List.of("set the password of user early", DONE), run.end(0));
+    assertEquals(List.of("set the password of user early", DONE), run.awaitExit(0));
   }
 
-  private void creates() throws Exception {
+  private void createsUser() throws Exception {
     declare("shop", "secret of the shop");
     String[] state = {
       "topic placed",
@@ -173,7 +175,7 @@ final class ProvisionUserCases {
     assertEquals("GroupAuthorizationException", client("reader", "reads").read("placed", "mine"));
   }
 
-  private void denies() throws Exception {
+  private void deniesAccess() throws Exception {
     declare("guest_1@example.org", "guest");
     String user = "guest_1@example.org";
     String[] state = {
@@ -242,7 +244,7 @@ final class ProvisionUserCases {
   private void reportsUntrustedCertificate() throws Exception {
     declare("named", "named");
     run(0, "user named");
-    Identity other = Authority.ofTests(KeyKind.EC)
+    Identity other = Authority.createForTests(KeyKind.EC)
         .issue(new X500Principal("CN=other"), List.of("localhost"), List.of());
     KeyStore keys = KeyStore.getInstance("PKCS12");
     keys.load(null, null);
@@ -266,7 +268,8 @@ final class ProvisionUserCases {
       });
       answers.start();
       String servers = "localhost:" + server.getLocalPort();
-      List<String> output = startAt(servers, "user named", "topic named.anyway").end(IMPOSSIBLE);
+      List<String> output =
+          startAt(servers, "user named", "topic named.anyway").awaitExit(IMPOSSIBLE);
       assertEquals("create topic named.anyway", output.get(0));
       String last = output.get(output.size() - 1);
       assertTrue(
@@ -288,7 +291,7 @@ final class ProvisionUserCases {
     assertEquals(List.of(DONE), run(0, "user quick consumer_byte_rate=7"));
   }
 
-  private void deletes() throws Exception {
+  private void deletesAbsentUser() throws Exception {
     declare("gone", "gone");
     run(0, "user gone request_percentage=50", "allow gone write topic placed");
     List<String> changes = run(0, "user gone absent");
@@ -372,8 +375,8 @@ final class ProvisionUserCases {
     String[] state = lines.toArray(String[]::new);
     Run one = start(state);
     Run other = start(state);
-    one.end(0);
-    other.end(0);
+    one.awaitExit(0);
+    other.awaitExit(0);
     assertEquals(List.of(DONE), run(0, state));
   }
 
@@ -403,7 +406,7 @@ final class ProvisionUserCases {
   }
 
   private void identifiesUsersByCertificate(String release) throws Exception {
-    ManifestModel bundle = LocalBundles.golden("cert-manager");
+    ManifestModel bundle = LocalBundles.loadGolden("cert-manager");
     // This is the last case, so the shared broker can stop.
     cluster.close();
     try (LocalCluster other = cluster("cert-manager", release, directory)) {
@@ -423,7 +426,7 @@ final class ProvisionUserCases {
     while (!provisioner.isDone() && System.nanoTime() < end) {
       Thread.sleep(100);
     }
-    return provisioner.end();
+    return provisioner.stopAndGetChanges();
   }
 
   private void declare(String user, String password) {
@@ -444,7 +447,7 @@ final class ProvisionUserCases {
   }
 
   private List<String> run(int exit, String... state) throws Exception {
-    return start(state).end(exit);
+    return start(state).awaitExit(exit);
   }
 
   /** Starts the provisioner as a separate process, as in a pod. */
@@ -496,7 +499,7 @@ final class ProvisionUserCases {
     }
 
     /** Waits for an exit code, and returns the output without the Kafka client's log lines. */
-    List<String> end(int exit) throws Exception {
+    List<String> awaitExit(int exit) throws Exception {
       assertTrue(process.waitFor(240, TimeUnit.SECONDS), () -> process + " still runs");
       reader.join();
       List<String> lines = Files.readAllLines(output);

@@ -74,7 +74,7 @@ final class SimulatedCluster {
   void stop(int broker) {
     racks.remove(broker);
     partitions.replaceAll((id, partition) -> {
-      List<Integer> inSync = inSync(partition);
+      List<Integer> inSync = inSyncReplicas(partition);
       boolean hasLeader = inSync.stream().anyMatch(racks::containsKey);
       if (hasLeader) {
         inSync.remove(Integer.valueOf(broker));
@@ -83,14 +83,14 @@ final class SimulatedCluster {
     });
   }
 
-  static List<Integer> inSync(Partition partition) {
+  static List<Integer> inSyncReplicas(Partition partition) {
     List<Integer> ids = new ArrayList<>(partition.replicas());
     ids.removeIf(id -> !partition.isInSync(id));
     return ids;
   }
 
   /** Returns a partition after a reassignment: new replicas are in sync, others are as before. */
-  static Partition moved(Partition partition, List<Integer> target) {
+  static Partition afterReassignment(Partition partition, List<Integer> target) {
     List<Integer> inSync = new ArrayList<>(target);
     inSync.removeIf(id -> partition.replicas().contains(id) && !partition.isInSync(id));
     return new Partition(partition.id(), target, inSync, true);
@@ -115,7 +115,7 @@ final class SimulatedCluster {
           copiedBytes += bytes;
           room.merge(receiver, -bytes, Long::sum);
         }
-        partitions.put(partition.id(), moved(partition, target));
+        partitions.put(partition.id(), afterReassignment(partition, target));
       });
     }
     throw new AssertionError("still moving after " + MAX_BATCHES + " batches");

@@ -56,7 +56,7 @@ class TopicGrowthConsequences {
       try {
         cluster.boot();
         cluster.provision();
-        LabClient client = cluster.as(cluster.plainClient(9092));
+        LabClient client = cluster.connectAs(cluster.plainClient(9092));
         client.produce("large", RECORDS);
         client.produce("small", 1);
         assertEquals(1, replicas(client, "small"));

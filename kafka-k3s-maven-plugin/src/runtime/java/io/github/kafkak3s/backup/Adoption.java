@@ -80,12 +80,12 @@ final class Adoption {
       chooseLogDirectories(download);
     }
     for (TopicPartition partition : topic.partitions()) {
-      Files.createFile(download.directory(partition).resolve(MARKER));
+      Files.createFile(download.rebuiltDirectory(partition).resolve(MARKER));
       // The move fails if the target exists, so it never replaces a partition directory that Kafka
       // owns.
       Files.move(
-          download.directory(partition),
-          download.disk(partition).logDirectory().resolve(partition.toString()));
+          download.rebuiltDirectory(partition),
+          download.assignedDisk(partition).logDirectory().resolve(partition.toString()));
     }
     admin.createTopics(List.of(newTopic())).all().get();
   }
@@ -106,7 +106,7 @@ final class Adoption {
     for (TopicPartition partition : topic.partitions()) {
       directories.put(
           new TopicPartitionReplica(topic.name(), partition.partition(), broker),
-          download.disk(partition).logDirectory().toString());
+          download.assignedDisk(partition).logDirectory().toString());
     }
     for (KafkaFuture<Void> result :
         admin.alterReplicaLogDirs(directories).values().values()) {
@@ -159,8 +159,8 @@ final class Adoption {
     if (adopted < topic.partitions().size()) {
       return false;
     }
-    var starts = Capture.offsets(admin, topic.partitions(), OffsetSpec.earliest());
-    var ends = Capture.offsets(admin, topic.partitions(), OffsetSpec.latest());
+    var starts = Capture.fetchOffsets(admin, topic.partitions(), OffsetSpec.earliest());
+    var ends = Capture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest());
     for (TopicPartition partition : topic.partitions()) {
       long end = topic.endOffset(partition);
       boolean expectsRecords = topic.startOffset(partition) < end && !mayHaveExpired;

@@ -38,8 +38,9 @@ final class Backup {
     openRepository();
     Capture capture = new Capture(admin, settings, disks);
     Manifest manifest = capture.run();
-    report.log(restic.backup(broker, disks.stream().map(Disk::links).collect(Collectors.toList())));
-    report.setRestorePoints(restic.snapshots().stream()
+    report.log(restic.backup(
+        broker, disks.stream().map(Disk::linksDirectory).collect(Collectors.toList())));
+    report.setRestorePoints(restic.listSnapshots().stream()
         .filter(snapshot -> snapshot.clusterTag().equals(settings.clusterTag()))
         .map(Snapshot::restorePoint)
         .collect(Collectors.toList()));

@@ -66,7 +66,7 @@ final class BatchReader implements Closeable {
     }
     requireIntact(read == ATTRIBUTES);
     if (batch.get(MAGIC) == 0 || batch.get(MAGIC) == 1) {
-      throw damaged("is damaged, or has the message format of Kafka before 0.11,");
+      throw damagedSegmentException("is damaged, or has the message format of Kafka before 0.11,");
     }
     size = LEADER_EPOCH + batch.getInt(LENGTH);
     requireIntact(batch.get(MAGIC) == 2 && size >= HEADER_SIZE && size <= MAX_BATCH_SIZE);
@@ -152,11 +152,11 @@ final class BatchReader implements Closeable {
 
   private void requireIntact(boolean condition) throws BackupException {
     if (!condition) {
-      throw damaged("is damaged");
+      throw damagedSegmentException("is damaged");
     }
   }
 
-  private BackupException damaged(String problem) {
+  private BackupException damagedSegmentException(String problem) {
     return new BackupException("Segment " + file.getFileName() + " of partition "
         + file.getParent().getFileName() + " " + problem + " near offset " + nextOffset
         + ". Set restore.before to an earlier restore point, preferably that of another broker.");

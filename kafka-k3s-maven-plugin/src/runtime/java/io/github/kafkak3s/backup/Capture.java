@@ -61,8 +61,8 @@ final class Capture {
     Map<String, Map<TopicPartition, OffsetAndMetadata>> groups = groupOffsets();
     Thread.sleep(MARKER_DELAY_MILLIS);
     Set<TopicPartition> partitions = inSyncPartitions();
-    Map<TopicPartition, Long> starts = offsets(admin, partitions, OffsetSpec.earliest());
-    Map<TopicPartition, Long> ends = offsets(admin, partitions, OffsetSpec.latest());
+    Map<TopicPartition, Long> starts = fetchOffsets(admin, partitions, OffsetSpec.earliest());
+    Map<TopicPartition, Long> ends = fetchOffsets(admin, partitions, OffsetSpec.latest());
     // Check the ISR again: only a replica that is still in sync is sure to have every record below
     // the end offsets.
     partitions.retainAll(inSyncPartitions());
@@ -70,7 +70,8 @@ final class Capture {
       throw new IOException("The broker is not in sync for any of its partitions.");
     }
     for (TopicPartition partition : partitions) {
-      Manifest.Partition saved = link(partition, starts.get(partition), ends.get(partition));
+      Manifest.Partition saved =
+          linkSegments(partition, starts.get(partition), ends.get(partition));
       groups.forEach((group, offsets) -> {
         if (offsets.get(partition) != null) {
           saved.addGroupOffset(group, offsets.get(partition));
@@ -78,7 +79,7 @@ final class Capture {
       });
     }
     for (Disk disk : disks) {
-      Path file = Files.createDirectories(disk.links()).resolve(Manifest.FILE);
+      Path file = Files.createDirectories(disk.linksDirectory()).resolve(Manifest.FILE);
       Files.writeString(file, manifest.format());
     }
     return manifest;
@@ -99,11 +100,11 @@ final class Capture {
     names.removeIf(name -> name.equals(Ledger.TOPIC) || settings.isExcluded(name));
     List<ConfigResource> resources = new ArrayList<>();
     names.forEach(name -> resources.add(new ConfigResource(ConfigResource.Type.TOPIC, name)));
-    Map<String, TopicDescription> topics = describe(names);
+    Map<String, TopicDescription> topics = describeTopics(names);
     Map<ConfigResource, Config> configs = admin.describeConfigs(resources).all().get();
     for (ConfigResource resource : resources) {
       TopicDescription topic = topics.get(resource.name());
-      Map<String, String> config = ownConfig(configs.get(resource));
+      Map<String, String> config = topicLevelOverrides(configs.get(resource));
       if (Boolean.parseBoolean(config.get("remote.storage.enable"))) {
         tieredTopics.add(topic.name());
         continue;
@@ -119,7 +120,7 @@ final class Capture {
     }
   }
 
-  private static Map<String, String> ownConfig(Config config) {
+  private static Map<String, String> topicLevelOverrides(Config config) {
     Map<String, String> own = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {
       if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
@@ -146,7 +147,7 @@ final class Capture {
       throws IOException, ExecutionException, InterruptedException {
     int broker = disks.get(0).brokerId();
     Set<TopicPartition> inSync = new HashSet<>();
-    for (TopicDescription topic : describe(manifest.topicNames()).values()) {
+    for (TopicDescription topic : describeTopics(manifest.topicNames()).values()) {
       for (TopicPartitionInfo info : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), info.partition());
         boolean hasLeader = info.leader() != null && !info.leader().isEmpty();
@@ -160,13 +161,13 @@ final class Capture {
     return inSync;
   }
 
-  private Manifest.Partition link(TopicPartition partition, long start, long end)
+  private Manifest.Partition linkSegments(TopicPartition partition, long start, long end)
       throws IOException, InterruptedException {
     Manifest.Topic topic = manifest.topic(partition.topic()).orElseThrow();
     for (Disk disk : disks) {
       Path directory = disk.logDirectory().resolve(partition.toString());
       if (Disk.belongsToTopic(directory, topic.id())) {
-        Path parent = disk.links().resolve("topics").resolve(partition.topic());
+        Path parent = disk.linksDirectory().resolve("topics").resolve(partition.topic());
         Path links = parent.resolve(Integer.toString(partition.partition()));
         SegmentLinks.create(directory, links);
         List<Path> segments = Disk.list(links);
@@ -189,12 +190,12 @@ final class Capture {
     throw new IOException("Partition " + partition + " was moved or deleted during the backup.");
   }
 
-  private Map<String, TopicDescription> describe(Collection<String> topics)
+  private Map<String, TopicDescription> describeTopics(Collection<String> topics)
       throws ExecutionException, InterruptedException {
     return admin.describeTopics(topics).allTopicNames().get();
   }
 
-  static Map<TopicPartition, Long> offsets(
+  static Map<TopicPartition, Long> fetchOffsets(
       Admin admin, Collection<TopicPartition> partitions, OffsetSpec spec)
       throws ExecutionException, InterruptedException {
     Map<TopicPartition, OffsetSpec> request = new HashMap<>();

@@ -39,18 +39,18 @@ final class Disk {
   }
 
   /** Returns the directory of the hard links that restic reads. */
-  Path links() {
+  Path linksDirectory() {
     return workDirectory().resolve("links");
   }
 
   /** Returns the directory to which restic restores. */
-  Path downloads() {
+  Path downloadsDirectory() {
     return workDirectory().resolve("downloads");
   }
 
   int brokerId() throws IOException {
     String meta = Files.readString(logDirectory.resolve("meta.properties"));
-    return (int) PropertyTree.parse(meta).number("node.id");
+    return (int) PropertyTree.parse(meta).getLong("node.id");
   }
 
   /**

@@ -56,13 +56,15 @@ final class Download {
         }
       });
       for (Map.Entry<String, List<Integer>> source : bySource.entrySet()) {
-        restic.restore(source.getKey(), source.getValue(), disk.downloads().resolve("saved"));
+        restic.restore(
+            source.getKey(), source.getValue(), disk.downloadsDirectory().resolve("saved"));
       }
     }
     for (TopicPartition partition : topic.partitions()) {
-      Path saved = disk(partition).downloads().resolve("saved/" + partition.partition());
+      Path saved =
+          assignedDisk(partition).downloadsDirectory().resolve("saved/" + partition.partition());
       logs.add(RebuiltLog.build(
-          Files.createDirectories(saved), topic.endOffset(partition), directory(partition)));
+          Files.createDirectories(saved), topic.endOffset(partition), rebuiltDirectory(partition)));
     }
   }
 
@@ -70,12 +72,12 @@ final class Download {
     return logs;
   }
 
-  Disk disk(TopicPartition partition) {
+  Disk assignedDisk(TopicPartition partition) {
     return diskOf.get(partition);
   }
 
   /** Returns the rebuilt directory of a partition. */
-  Path directory(TopicPartition partition) {
-    return disk(partition).downloads().resolve("rebuilt/" + partition.partition());
+  Path rebuiltDirectory(TopicPartition partition) {
+    return assignedDisk(partition).downloadsDirectory().resolve("rebuilt/" + partition.partition());
   }
 }

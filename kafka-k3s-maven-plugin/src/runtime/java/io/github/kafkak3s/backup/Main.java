@@ -111,11 +111,11 @@ public final class Main {
       try {
         cleanUp();
         execute(report);
-        report.succeeded("The " + command + " is complete.");
+        report.markSucceeded("The " + command + " is complete.");
         return SUCCESS;
       } catch (IOException | ExecutionException | InterruptedException | KafkaException e) {
         Thread.interrupted(); // Clear the interrupt flag, which would abort writing the report.
-        report.failed(describe(e));
+        report.markFailed(describe(e));
         return e instanceof BackupException ? NEEDS_USER : RETRY;
       } finally {
         cleanUp();
@@ -132,7 +132,7 @@ public final class Main {
       throw new BackupException("The backup was killed, most likely for lack of memory. Increase"
           + " backup.resources.limits.memory.");
     }
-    report.running("Starting the " + command + " on " + broker + ".");
+    report.markRunning("Starting the " + command + " on " + broker + ".");
     Admin admin = Admin.create(settings.client());
     try {
       if (isBackup) {
@@ -149,7 +149,7 @@ public final class Main {
 
   private void cleanUp() throws IOException {
     for (Disk disk : disks) {
-      Disk.deleteRecursively(isBackup ? disk.links() : disk.downloads());
+      Disk.deleteRecursively(isBackup ? disk.linksDirectory() : disk.downloadsDirectory());
     }
   }
 

@@ -32,8 +32,8 @@ final class Manifest {
 
   static Manifest parse(String text) throws IOException {
     PropertyTree tree = PropertyTree.parse(text);
-    if (!tree.text("format").equals(FORMAT)) {
-      throw new BackupException("The backup has format version \"" + tree.text("format")
+    if (!tree.getString("format").equals(FORMAT)) {
+      throw new BackupException("The backup has format version \"" + tree.getString("format")
           + "\", but this release reads version " + FORMAT + ". Upgrade the plugin and run"
           + " mvn kafka-k3s:generate.");
     }
@@ -45,7 +45,7 @@ final class Manifest {
   }
 
   Set<String> topicNames() {
-    return tree.child("topic").names();
+    return tree.child("topic").childNames();
   }
 
   Optional<Topic> topic(String name) {
@@ -75,15 +75,15 @@ final class Manifest {
      * name.
      */
     String id() {
-      return tree.text("id");
+      return tree.getString("id");
     }
 
     int partitionCount() {
-      return (int) tree.number("partitions");
+      return (int) tree.getLong("partitions");
     }
 
     int replicationFactor() {
-      return (int) tree.number("replicas");
+      return (int) tree.getLong("replicas");
     }
 
     /** Returns the config properties that were set on the topic itself. */
@@ -120,20 +120,20 @@ final class Manifest {
      * which is named after the partition number.
      */
     String parent() {
-      return tree.text("parent");
+      return tree.getString("parent");
     }
 
     long startOffset() {
-      return tree.number("start");
+      return tree.getLong("start");
     }
 
     /** Returns the offset at which the backup ends. The segments may continue beyond it. */
     long endOffset() {
-      return tree.number("end");
+      return tree.getLong("end");
     }
 
     long bytes() {
-      return tree.number("bytes");
+      return tree.getLong("bytes");
     }
 
     /** Returns the committed offsets by consumer group, without leader epochs. */

@@ -38,7 +38,7 @@ final class PropertyTree {
   }
 
   /** Returns the first path segment of each key, sorted. */
-  Set<String> names() {
+  Set<String> childNames() {
     Set<String> names = new TreeSet<>();
     toMap().keySet().forEach(key -> names.add(key.split("/", 2)[0]));
     return names;
@@ -49,12 +49,12 @@ final class PropertyTree {
   }
 
   /** Returns a value, or an empty string if the key is missing. */
-  String text(String key) {
+  String getString(String key) {
     return entries.getOrDefault(prefix + key, "");
   }
 
-  long number(String key) {
-    return Long.parseLong(text(key));
+  long getLong(String key) {
+    return Long.parseLong(getString(key));
   }
 
   void put(String key, Object value) {

@@ -40,19 +40,19 @@ final class Report {
         "restorePoints", points.stream().map(Instant::toString).collect(Collectors.joining(" ")));
   }
 
-  void running(String message) {
+  void markRunning(String message) {
     update("running", message);
   }
 
-  void waiting(String message) {
+  void markWaiting(String message) {
     update("waiting", message);
   }
 
-  void succeeded(String message) {
+  void markSucceeded(String message) {
     update("succeeded", message);
   }
 
-  void failed(String message) {
+  void markFailed(String message) {
     update("failed", message);
   }
 

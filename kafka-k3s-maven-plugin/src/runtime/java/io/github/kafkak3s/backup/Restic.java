@@ -64,11 +64,11 @@ final class Restic {
   }
 
   /** Returns the snapshots of all clusters in the repository, newest first. */
-  List<Snapshot> snapshots() throws IOException, InterruptedException {
+  List<Snapshot> listSnapshots() throws IOException, InterruptedException {
     return Snapshot.parseAll(run(List.of("snapshots", "--json", "--no-lock")));
   }
 
-  Manifest manifest(Snapshot snapshot) throws IOException, InterruptedException {
+  Manifest readManifest(Snapshot snapshot) throws IOException, InterruptedException {
     return Manifest.parse(
         run(List.of("dump", "--no-lock", snapshot.id(), snapshot.manifestPath())));
   }
@@ -129,11 +129,11 @@ final class Restic {
           disk.requireReserve();
         }
         if (Instant.now().isAfter(deadline)) {
-          throw new IOException(unreachable() + tail(errors));
+          throw new IOException(unreachableRepositoryMessage() + readLastLines(errors));
         }
       }
       return new Result(
-          arguments.get(0), process.exitValue(), Files.readString(output), tail(errors));
+          arguments.get(0), process.exitValue(), Files.readString(output), readLastLines(errors));
     } finally {
       stop(process);
       Files.delete(output);
@@ -152,12 +152,12 @@ final class Restic {
     }
   }
 
-  private String unreachable() {
+  private String unreachableRepositoryMessage() {
     return "Cannot open the repository " + settings.repository() + ". Check backup.repository,"
         + " the Secret in backup.secret, and the network. restic reports: ";
   }
 
-  private static String tail(Path errors) throws IOException {
+  private static String readLastLines(Path errors) throws IOException {
     List<String> lines = List.of(Files.readString(errors).strip().split("\\R+"));
     return String.join("\n", lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size()));
   }
@@ -187,7 +187,8 @@ final class Restic {
       }
       boolean isOpening = command.equals("cat") || command.equals("init");
       throw new IOException(
-          (isOpening ? unreachable() : "restic " + command + " failed: ") + errors);
+          (isOpening ? unreachableRepositoryMessage() : "restic " + command + " failed: ")
+              + errors);
     }
   }
 }

@@ -63,7 +63,7 @@ final class Restore {
       return;
     }
     Adoption.deleteOrphans(disks, admin.listTopics().names().get());
-    RestorePlan plan = plan();
+    RestorePlan plan = createPlan();
     Map<String, String> pending = new TreeMap<>(settings.topicsToRestore());
     if (pending.isEmpty()) {
       plan.topicNames().forEach(name -> pending.put(name, name));
@@ -94,7 +94,7 @@ final class Restore {
     ledger.write(Map.of(ledger.restoreKey(), DONE));
   }
 
-  private RestorePlan plan() throws IOException, InterruptedException {
+  private RestorePlan createPlan() throws IOException, InterruptedException {
     Instant before = settings.restoreBefore();
     if (before.isAfter(Instant.now())) {
       // Reject a future time, because a retry could then select newer snapshots, even snapshots of
@@ -106,7 +106,8 @@ final class Restore {
       throw new BackupException("There is no repository at " + settings.repository()
           + ". Check the repository in kafka.yaml.");
     }
-    return new RestorePlan(restic.snapshots(), settings.clusterTag(), before, restic::manifest);
+    return new RestorePlan(
+        restic.listSnapshots(), settings.clusterTag(), before, restic::readManifest);
   }
 
   /**
@@ -122,7 +123,7 @@ final class Restore {
     }
     TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
     if (existing != null && state == null) {
-      requireOriginal(existing, topic);
+      requireTopicWasNeverLost(existing, topic);
       return true;
     }
     Adoption adoption = new Adoption(admin, topic, disks);
@@ -136,15 +137,16 @@ final class Restore {
     }
     if (existing == null || CREATING.equals(state)) {
       adoption.verify(settings.allowsPartialRestore());
-      retrying(adoption::restoreStartOffsets);
-      retrying(() -> commitGroupOffsets(topic));
+      runWithRetries(adoption::restoreStartOffsets);
+      runWithRetries(() -> commitGroupOffsets(topic));
       ledger.write(Map.of(key, REPLICATING));
     }
     adoption.removeMarkers();
     replicate(topic);
     ledger.write(Map.of(key, DONE));
-    report.log("Restored topic " + topic.name() + " from " + String.join(", ", topic.snapshots())
-        + (topic.snapshots().size() > 1
+    report.log("Restored topic " + topic.name() + " from "
+        + String.join(", ", topic.snapshotDescriptions())
+        + (topic.snapshotDescriptions().size() > 1
             ? ". These backups differ in time, so a transaction may be missing from a partition."
             : "."));
     return true;
@@ -154,7 +156,8 @@ final class Restore {
    * Fails unless an existing topic can be skipped. A topic is skipped only if all topics are being
    * restored and it has the same id as in the backup, which means that it was never lost.
    */
-  private void requireOriginal(TopicListing existing, RestoredTopic topic) throws BackupException {
+  private void requireTopicWasNeverLost(TopicListing existing, RestoredTopic topic)
+      throws BackupException {
     if (!settings.topicsToRestore().isEmpty()
         || !existing.topicId().toString().equals(topic.saved().id())) {
       throw new BackupException("A topic " + topic.name() + " exists, and a restore never"
@@ -173,11 +176,11 @@ final class Restore {
     }
     Config config = adoption.validate();
     for (Disk disk : disks) {
-      Disk.deleteRecursively(disk.downloads());
+      Disk.deleteRecursively(disk.downloadsDirectory());
     }
     new ReplicaAssignment(admin, topic, awaitBrokers()).requireRoom();
     Download download = new Download(topic, disks);
-    report.running("Downloading topic " + topic.name() + ".");
+    report.markRunning("Downloading topic " + topic.name() + ".");
     download.run(restic);
     if (!settings.allowsPartialRestore()) {
       RetentionCheck.run(
@@ -200,7 +203,7 @@ final class Restore {
    * Runs a step and retries it on retriable errors, because other brokers reject requests about a
    * new topic until they have received its metadata.
    */
-  private static void retrying(Step step) throws ExecutionException, InterruptedException {
+  private static void runWithRetries(Step step) throws ExecutionException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         step.run();
@@ -238,7 +241,7 @@ final class Restore {
   private void replicate(RestoredTopic topic) throws ExecutionException, InterruptedException {
     ReplicaAssignment assignment = new ReplicaAssignment(admin, topic, awaitBrokers());
     assignment.start();
-    report.running("Replicating topic " + topic.name() + ".");
+    report.markRunning("Replicating topic " + topic.name() + ".");
     while (!assignment.isComplete()) {
       Thread.sleep(POLL_MILLIS);
     }
@@ -277,7 +280,7 @@ final class Restore {
 
   private void waitForConsumers(Set<String> topics, Set<String> groups)
       throws InterruptedException {
-    report.waiting("Waiting to restore " + String.join(", ", topics)
+    report.markWaiting("Waiting to restore " + String.join(", ", topics)
         + ". Stop the consumers of these groups: " + String.join(", ", groups) + ".");
     Thread.sleep(4 * POLL_MILLIS);
   }
@@ -294,7 +297,7 @@ final class Restore {
           throw e;
         }
       }
-      report.waiting("Waiting until all " + settings.brokerCount() + " brokers are running.");
+      report.markWaiting("Waiting until all " + settings.brokerCount() + " brokers are running.");
       Thread.sleep(POLL_MILLIS);
     }
   }

@@ -65,11 +65,11 @@ final class RestorePlan {
 
   /** Returns the topics that existed at the time of the newest selected snapshot. */
   Set<String> topicNames() throws IOException, InterruptedException {
-    return manifest(candidates.get(0)).topicNames();
+    return loadManifest(candidates.get(0)).topicNames();
   }
 
   Manifest.Topic topic(String name) throws IOException, InterruptedException {
-    return manifest(candidates.get(0))
+    return loadManifest(candidates.get(0))
         .topic(name)
         .orElseThrow(() -> new BackupException("The backup of " + candidates.get(0)
             + " does not contain this topic. Check its name, and set restore.before to a time"
@@ -84,7 +84,7 @@ final class RestorePlan {
     Manifest.Topic newest = topic(name);
     Map<Integer, Source> sources = new TreeMap<>();
     for (Snapshot snapshot : candidates) {
-      Optional<Manifest.Topic> topic = manifest(snapshot).topic(name);
+      Optional<Manifest.Topic> topic = loadManifest(snapshot).topic(name);
       if (topic.isEmpty() || !topic.get().id().equals(newest.id())) {
         break; // The topic was created after this snapshot.
       }
@@ -101,7 +101,7 @@ final class RestorePlan {
     return sources;
   }
 
-  private Manifest manifest(Snapshot snapshot) throws IOException, InterruptedException {
+  private Manifest loadManifest(Snapshot snapshot) throws IOException, InterruptedException {
     if (!manifests.containsKey(snapshot.id())) {
       manifests.put(snapshot.id(), source.load(snapshot));
     }

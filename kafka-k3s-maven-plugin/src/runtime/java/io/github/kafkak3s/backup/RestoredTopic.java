@@ -101,7 +101,7 @@ final class RestoredTopic {
   }
 
   /** Returns the descriptions of the snapshots that the partitions come from. */
-  Set<String> snapshots() {
+  Set<String> snapshotDescriptions() {
     Set<String> snapshots = new TreeSet<>();
     sources.values().forEach(source -> snapshots.add(source.snapshot.toString()));
     return snapshots;

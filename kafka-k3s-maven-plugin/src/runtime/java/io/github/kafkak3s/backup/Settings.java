@@ -35,34 +35,34 @@ final class Settings {
   }
 
   String resticExecutable() {
-    return tree.text("restic");
+    return tree.getString("restic");
   }
 
   String repository() {
-    return tree.text("repository");
+    return tree.getString("repository");
   }
 
   /** Returns the tag of the snapshots to write or to restore. Clusters may share a repository. */
   String clusterTag() {
-    return tree.text("cluster");
+    return tree.getString("cluster");
   }
 
   /** Returns the pod name of the only broker that is allowed to create the restic repository. */
   String firstBroker() {
-    return tree.text("firstBroker");
+    return tree.getString("firstBroker");
   }
 
   int brokerCount() {
-    return (int) tree.number("brokers");
+    return (int) tree.getLong("brokers");
   }
 
   Duration retention() {
-    return Duration.ofHours(tree.number("keepHours"));
+    return Duration.ofHours(tree.getLong("keepHours"));
   }
 
   /** Returns whether a topic matches an excluded name, or an excluded prefix that ends in *. */
   boolean isExcluded(String topic) {
-    return tree.child("exclude").names().stream()
+    return tree.child("exclude").childNames().stream()
         .anyMatch(pattern -> pattern.endsWith("*")
             ? topic.startsWith(pattern.substring(0, pattern.length() - 1))
             : topic.equals(pattern));
@@ -70,15 +70,15 @@ final class Settings {
 
   /** Returns the id under which the ledger records the progress of this restore. */
   String restoreId() {
-    return tree.text("restore/id");
+    return tree.getString("restore/id");
   }
 
   Instant restoreBefore() {
-    return Instant.parse(tree.text("restore/before"));
+    return Instant.parse(tree.getString("restore/before"));
   }
 
   boolean allowsPartialRestore() {
-    return Boolean.parseBoolean(tree.text("restore/allowPartial"));
+    return Boolean.parseBoolean(tree.getString("restore/allowPartial"));
   }
 
   /**
@@ -90,23 +90,23 @@ final class Settings {
   }
 
   boolean isDeclaredAbsent(String topic) {
-    return declared(topic).text("state").equals("absent");
+    return declaredTopicSettings(topic).getString("state").equals("absent");
   }
 
   /** Returns the config of a topic in kafka.yaml, if the topic is declared there. */
   Optional<Map<String, String>> declaredConfig(String topic) {
-    return declared(topic).has("state")
-        ? Optional.of(declared(topic).child("config").toMap())
+    return declaredTopicSettings(topic).has("state")
+        ? Optional.of(declaredTopicSettings(topic).child("config").toMap())
         : Optional.empty();
   }
 
   Optional<Integer> declaredReplicationFactor(String topic) {
-    return declared(topic).has("replicas")
-        ? Optional.of((int) declared(topic).number("replicas"))
+    return declaredTopicSettings(topic).has("replicas")
+        ? Optional.of((int) declaredTopicSettings(topic).getLong("replicas"))
         : Optional.empty();
   }
 
-  private PropertyTree declared(String topic) {
+  private PropertyTree declaredTopicSettings(String topic) {
     return tree.child("declared").child(topic);
   }
 }

@@ -47,7 +47,7 @@ final class Answers {
   }
 
   /** Returns the quorum as {@code kafka-metadata-quorum describe --status} prints it. */
-  String quorum() throws Exception {
+  String describeQuorum() throws Exception {
     QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
     String voters = quorum.voters().stream()
         .map(voter -> Integer.toString(voter.replicaId()))
@@ -56,7 +56,7 @@ final class Answers {
   }
 
   /** Returns the partitions as {@code kafka-topics --describe} prints them. */
-  String topics() throws Exception {
+  String describeTopics() throws Exception {
     Collection<String> names =
         admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
     Map<String, KafkaFuture<Config>> configs = new TreeMap<>();
@@ -70,28 +70,34 @@ final class Answers {
         .listPartitionReassignments(
             new ListPartitionReassignmentsOptions().timeoutMs(PATIENCE_MILLIS))
         .reassignments();
-    Map<String, TopicDescription> topics = existing(admin.describeTopics(names).topicNameValues());
-    Map<String, Config> options = existing(configs);
-    Map<TopicPartition, PartitionReassignment> moving = answer(reassignments).orElse(Map.of());
+    Map<String, TopicDescription> topics =
+        resultsOfExistingTopics(admin.describeTopics(names).topicNameValues());
+    Map<String, Config> options = resultsOfExistingTopics(configs);
+    Map<TopicPartition, PartitionReassignment> moving =
+        resultOrEmpty(reassignments).orElse(Map.of());
     StringBuilder text = new StringBuilder(topics.isEmpty() ? "The cluster has no topics.\n" : "");
     topics.forEach((name, topic) -> {
       if (options.containsKey(name)) {
         text.append("Topic: ").append(name);
-        text.append("\tConfigs: ").append(overrides(options.get(name))).append('\n');
+        text.append("\tConfigs: ")
+            .append(formatConfigOverrides(options.get(name)))
+            .append('\n');
       }
       for (TopicPartitionInfo partition : topic.partitions()) {
         text.append("\tTopic: ").append(name);
         text.append("\tPartition: ").append(partition.partition());
         text.append("\tLeader: ");
         text.append(partition.leader() == null ? "none" : partition.leader().idString());
-        text.append("\tReplicas: ").append(ids(partition.replicas()));
-        text.append("\tIsr: ").append(ids(partition.isr()));
+        text.append("\tReplicas: ").append(formatBrokerIds(partition.replicas()));
+        text.append("\tIsr: ").append(formatBrokerIds(partition.isr()));
         PartitionReassignment move = moving.get(new TopicPartition(name, partition.partition()));
         if (move != null) {
-          text.append("\tAdding Replicas: ").append(ids(partition, move.addingReplicas()));
-          text.append("\tRemoving Replicas: ").append(ids(partition, move.removingReplicas()));
+          text.append("\tAdding Replicas: ")
+              .append(formatBrokerIds(partition, move.addingReplicas()));
+          text.append("\tRemoving Replicas: ")
+              .append(formatBrokerIds(partition, move.removingReplicas()));
         }
-        text.append("\tElr: ").append(eligible(partition)).append('\n');
+        text.append("\tElr: ").append(formatEligibleLeaders(partition)).append('\n');
       }
     });
     return text.toString();
@@ -100,7 +106,7 @@ final class Answers {
   /**
    * Returns the results for the topics that still exist; a topic may be deleted after the listing.
    */
-  private static <T> Map<String, T> existing(Map<String, KafkaFuture<T>> answers)
+  private static <T> Map<String, T> resultsOfExistingTopics(Map<String, KafkaFuture<T>> answers)
       throws ExecutionException, InterruptedException {
     Map<String, T> existing = new TreeMap<>();
     for (Map.Entry<String, KafkaFuture<T>> answer : answers.entrySet()) {
@@ -119,9 +125,9 @@ final class Answers {
    * Returns the ids of a partition's eligible leader replicas. The result is empty with Kafka
    * clients older than 3.8, which lack that API.
    */
-  private static String eligible(TopicPartitionInfo partition) {
+  private static String formatEligibleLeaders(TopicPartitionInfo partition) {
     try {
-      return partition.elr() == null ? "" : ids(partition.elr());
+      return partition.elr() == null ? "" : formatBrokerIds(partition.elr());
     } catch (NoSuchMethodError e) {
       return "";
     }
@@ -131,7 +137,7 @@ final class Answers {
    * Returns the configs that are overridden on a topic, plus {@code min.insync.replicas} even if
    * the topic inherits it.
    */
-  private static String overrides(Config config) {
+  private static String formatConfigOverrides(Config config) {
     return config.entries().stream()
         .filter(entry ->
             entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG || entry.name().equals(MIN_ISR))
@@ -143,13 +149,13 @@ final class Answers {
    * Returns the given broker ids as a comma-separated list. Brokers that are not replicas of the
    * partition are omitted, because the controller's metadata may be newer than the broker's.
    */
-  private static String ids(TopicPartitionInfo partition, List<Integer> brokers) {
-    return ids(partition.replicas().stream()
+  private static String formatBrokerIds(TopicPartitionInfo partition, List<Integer> brokers) {
+    return formatBrokerIds(partition.replicas().stream()
         .filter(node -> brokers.contains(node.id()))
         .collect(Collectors.toList()));
   }
 
-  private static String ids(List<Node> nodes) {
+  private static String formatBrokerIds(List<Node> nodes) {
     return nodes.stream().map(Node::idString).collect(Collectors.joining(","));
   }
 
@@ -157,7 +163,7 @@ final class Answers {
    * Returns the dynamic configs as {@code kafka-configs --describe --entity-type brokers} prints
    * them. Brokers that are down are omitted, because only a broker can report its own configs.
    */
-  String options() throws Exception {
+  String describeDynamicConfigs() throws Exception {
     List<String> brokers = new ArrayList<>(List.of(""));
     admin.describeCluster().nodes().get().forEach(node -> brokers.add(node.idString()));
     Map<String, KafkaFuture<Config>> answers = new TreeMap<>();
@@ -181,7 +187,8 @@ final class Answers {
           isDefault
               ? "Default configs for brokers in the cluster are:\n"
               : "Dynamic configs for broker " + answer.getKey() + " are:\n");
-      for (ConfigEntry entry : answer(answer.getValue()).map(Config::entries).orElse(List.of())) {
+      for (ConfigEntry entry :
+          resultOrEmpty(answer.getValue()).map(Config::entries).orElse(List.of())) {
         if (entry.source() == source && !entry.isSensitive()) {
           text.append("  ").append(entry.name()).append('=').append(entry.value());
           text.append(" sensitive=false synonyms={}\n");
@@ -195,11 +202,11 @@ final class Answers {
    * Returns the brokers as {@code kafka-cluster list-endpoints --include-fenced-brokers} prints
    * them.
    */
-  String brokers() throws Exception {
+  String describeBrokers() throws Exception {
     Collection<Node> running = admin.describeCluster().nodes().get();
     Set<Integer> unfenced = running.stream().map(Node::id).collect(Collectors.toSet());
     StringBuilder text = new StringBuilder();
-    for (Node node : registered().orElse(running)) {
+    for (Node node : listRegisteredBrokers().orElse(running)) {
       text.append(String.join(
           " ",
           node.idString(),
@@ -215,7 +222,7 @@ final class Answers {
   /**
    * Returns the running and the fenced brokers, or empty before Kafka 4.0, which lacks that API.
    */
-  private Optional<Collection<Node>> registered() throws InterruptedException {
+  private Optional<Collection<Node>> listRegisteredBrokers() throws InterruptedException {
     DescribeClusterOptions options = new DescribeClusterOptions();
     try {
       DescribeClusterOptions.class
@@ -224,14 +231,14 @@ final class Answers {
     } catch (ReflectiveOperationException e) {
       return Optional.empty();
     }
-    return answer(admin.describeCluster(options).nodes());
+    return resultOrEmpty(admin.describeCluster(options).nodes());
   }
 
   /**
    * Returns the working disks of the running brokers as {@code kafka-log-dirs --describe} prints
    * them, with the size and the free space of each disk instead of its path.
    */
-  String logDirs() throws Exception {
+  String describeLogDirs() throws Exception {
     List<Integer> ids =
         admin.describeCluster().nodes().get().stream().map(Node::id).collect(Collectors.toList());
     Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin
@@ -239,16 +246,16 @@ final class Answers {
         .descriptions();
     StringJoiner brokers = new StringJoiner(",", "{\"brokers\":[", "]}\n");
     for (int id : ids) {
-      answer(answers.get(id))
+      resultOrEmpty(answers.get(id))
           .ifPresent(disks -> brokers.add(disks.values().stream()
               .filter(disk -> disk.error() == null)
-              .map(Answers::json)
+              .map(Answers::toJson)
               .collect(Collectors.joining(",", "{\"broker\":" + id + ",\"logDirs\":[", "]}"))));
     }
     return brokers.toString();
   }
 
-  private static String json(LogDirDescription disk) {
+  private static String toJson(LogDirDescription disk) {
     String start = "{\"totalBytes\":" + disk.totalBytes().orElse(0) + ",\"usableBytes\":"
         + disk.usableBytes().orElse(0) + ",\"partitions\":[";
     return disk.replicaInfos().entrySet().stream()
@@ -258,7 +265,7 @@ final class Answers {
   }
 
   /** Returns the result of an optional query, or empty if the query failed. */
-  private static <T> Optional<T> answer(KafkaFuture<T> query) throws InterruptedException {
+  private static <T> Optional<T> resultOrEmpty(KafkaFuture<T> query) throws InterruptedException {
     try {
       return Optional.of(query.get());
     } catch (ExecutionException e) {

@@ -80,11 +80,11 @@ public final class Inspect {
     });
     try (Admin admin = Admin.create(client)) {
       Answers answers = new Answers(admin);
-      CompletableFuture<String> quorum = start(answers::quorum);
-      CompletableFuture<String> options = start(answers::options);
-      CompletableFuture<String> brokers = start(answers::brokers);
-      CompletableFuture<String> logDirs = start(answers::logDirs);
-      print(start(answers::topics), out);
+      CompletableFuture<String> quorum = start(answers::describeQuorum);
+      CompletableFuture<String> options = start(answers::describeDynamicConfigs);
+      CompletableFuture<String> brokers = start(answers::describeBrokers);
+      CompletableFuture<String> logDirs = start(answers::describeLogDirs);
+      print(start(answers::describeTopics), out);
       print(quorum, out);
       print(options, out);
       print(brokers, out);

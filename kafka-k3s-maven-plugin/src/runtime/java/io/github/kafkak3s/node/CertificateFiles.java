@@ -47,7 +47,7 @@ final class CertificateFiles {
 
   /** Polls the files, so that the log and the state file stay current without new connections. */
   private void watch() {
-    usable();
+    latestValidCertificate();
     CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::watch);
   }
 
@@ -64,7 +64,7 @@ final class CertificateFiles {
    * Returns the mounted certificate, or the last valid certificate if the mounted files are
    * invalid.
    */
-  synchronized PemCertificate usable() {
+  synchronized PemCertificate latestValidCertificate() {
     try {
       List<String> now = read();
       if (!now.equals(texts)) {
@@ -85,7 +85,7 @@ final class CertificateFiles {
         LOG.info(line);
       }
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
-      String line = "The certificate in " + directory + " is refused: " + reason(e);
+      String line = "The certificate in " + directory + " is refused: " + describeFailure(e);
       if (used == null) {
         throw new KafkaException(line, e);
       }
@@ -122,7 +122,7 @@ final class CertificateFiles {
     return text;
   }
 
-  private static String reason(Exception e) {
+  private static String describeFailure(Exception e) {
     return e instanceof NoSuchFileException ? e.getMessage() + " is missing" : e.getMessage();
   }
 

@@ -39,10 +39,10 @@ final class ControllerFile {
   }
 
   /** Returns the log directories. The first directory holds the metadata log. */
-  List<Path> directories() {
+  List<Path> logDirectories() {
     List<Path> directories = new ArrayList<>();
     for (String option : new String[] {"metadata.log.dir", "log.dirs"}) {
-      for (String directory : list(option)) {
+      for (String directory : parseListProperty(option)) {
         directories.add(Path.of(directory));
       }
     }
@@ -51,24 +51,24 @@ final class ControllerFile {
 
   /** Returns the address at which the other controllers reach this controller. */
   String address() {
-    return controllers().get(pod);
+    return controllerAddresses().get(pod);
   }
 
   /** Returns the addresses of the other controllers, by pod name. */
-  Map<String, String> others() {
-    Map<String, String> others = controllers();
+  Map<String, String> otherControllerAddresses() {
+    Map<String, String> others = controllerAddresses();
     others.remove(pod);
     return others;
   }
 
-  private Map<String, String> controllers() {
+  private Map<String, String> controllerAddresses() {
     Map<String, String> controllers = new TreeMap<>();
-    for (String voter : list(VOTERS)) {
+    for (String voter : parseListProperty(VOTERS)) {
       String address = voter.substring(voter.indexOf('@') + 1);
       controllers.put(podOf(address), address);
     }
     // After a scale-up, the bootstrap servers include controllers that the static voter list lacks.
-    for (String address : list(SERVERS)) {
+    for (String address : parseListProperty(SERVERS)) {
       controllers.put(podOf(address), address);
     }
     return controllers;
@@ -78,18 +78,18 @@ final class ControllerFile {
    * Returns whether this Kafka node was already a voter before the controller quorum was scaled up.
    */
   boolean isScaledUp() {
-    return !list(VOTERS).isEmpty() && !list(SERVERS).isEmpty();
+    return !parseListProperty(VOTERS).isEmpty() && !parseListProperty(SERVERS).isEmpty();
   }
 
   /**
    * Returns the config for formatting as a dynamic voter: bootstrap servers replace the static
    * voter list.
    */
-  Properties withoutVoters() {
+  Properties propertiesWithoutStaticVoters() {
     Properties others = new Properties();
     others.putAll(options);
     others.remove(VOTERS);
-    others.put(SERVERS, String.join(",", controllers().values()));
+    others.put(SERVERS, String.join(",", controllerAddresses().values()));
     return others;
   }
 
@@ -100,12 +100,12 @@ final class ControllerFile {
 
   /** Returns the bind address of the controller listener, such as {@code :9093}. */
   String bindAddress() {
-    return ofListener("listeners", listener(), "://");
+    return findListenerValue("listeners", controllerListenerName(), "://");
   }
 
-  private String ofListener(String option, String listener, String separator) {
+  private String findListenerValue(String option, String listener, String separator) {
     String prefix = listener + separator;
-    for (String each : list(option)) {
+    for (String each : parseListProperty(option)) {
       if (each.startsWith(prefix)) {
         return each.substring(prefix.length());
       }
@@ -113,23 +113,23 @@ final class ControllerFile {
     throw new IllegalStateException(option + " has no listener " + listener);
   }
 
-  private String listener() {
-    return list("controller.listener.names").get(0);
+  private String controllerListenerName() {
+    return parseListProperty("controller.listener.names").get(0);
   }
 
   /** Returns the client config for the controller listener, with this node's credentials. */
-  Properties client() {
-    return client(listener());
+  Properties clientProperties() {
+    return clientProperties(controllerListenerName());
   }
 
   /** Returns the advertised address of the inter-broker listener. */
   String brokerAddress() {
-    return ofListener("advertised.listeners", brokerListener(), "://");
+    return findListenerValue("advertised.listeners", brokerListener(), "://");
   }
 
   /** Returns the client config for this broker's inter-broker listener. */
-  Properties brokerClient() {
-    Properties client = client(brokerListener());
+  Properties brokerClientProperties() {
+    Properties client = clientProperties(brokerListener());
     client.put("bootstrap.servers", brokerAddress());
     client.put("client.id", "readiness");
     return client;
@@ -139,9 +139,10 @@ final class ControllerFile {
     return options.getProperty("inter.broker.listener.name").trim();
   }
 
-  private Properties client(String listener) {
+  private Properties clientProperties(String listener) {
     Properties client = new Properties();
-    client.put("security.protocol", ofListener("listener.security.protocol.map", listener, ":"));
+    client.put(
+        "security.protocol", findListenerValue("listener.security.protocol.map", listener, ":"));
     String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
     for (String name : options.stringPropertyNames()) {
       if (name.startsWith("ssl.") || name.startsWith("config.providers")) {
@@ -156,7 +157,7 @@ final class ControllerFile {
     return client;
   }
 
-  private List<String> list(String option) {
+  private List<String> parseListProperty(String option) {
     List<String> items = new ArrayList<>();
     for (String item : options.getProperty(option, "").split(",")) {
       if (!item.isBlank()) {

@@ -60,8 +60,8 @@ final class ControllerPort {
       while (true) {
         try {
           Socket peer = server.accept();
-          threads.execute(() ->
-              greet(peer, () -> String.join(" ", address, process, disk.get().name())));
+          threads.execute(() -> answerHandshake(
+              peer, () -> String.join(" ", address, process, disk.get().name())));
         } catch (IOException e) {
           System.out.println("cannot accept a connection: " + e.getMessage());
         }
@@ -69,7 +69,7 @@ final class ControllerPort {
     });
   }
 
-  private void greet(Socket peer, Supplier<String> state) {
+  private void answerHandshake(Socket peer, Supplier<String> state) {
     try (Socket closed = peer) {
       closed.setSoTimeout(READ_MILLIS);
       if (closed.getInputStream().read() < 0) {
@@ -82,21 +82,21 @@ final class ControllerPort {
   }
 
   /** Queries all other controllers in parallel, and waits until each has answered or timed out. */
-  Map<String, Answer> askOthers() {
+  Map<String, Answer> queryOtherControllers() {
     Map<String, CompletableFuture<Answer>> asked = new TreeMap<>();
     others.forEach((pod, address) ->
-        asked.put(pod, CompletableFuture.supplyAsync(() -> ask(address), threads)));
+        asked.put(pod, CompletableFuture.supplyAsync(() -> queryController(address), threads)));
     Map<String, Answer> answers = new TreeMap<>();
     asked.forEach((pod, answer) -> answers.put(pod, answer.join()));
     return answers;
   }
 
-  private static Answer ask(String address) {
+  private static Answer queryController(String address) {
     try (Socket socket = new Socket()) {
       connect(socket, address);
       socket.shutdownOutput();
       byte[] answer = socket.getInputStream().readNBytes(MAX_GREETING);
-      return read(address, new String(answer, StandardCharsets.UTF_8));
+      return parseAnswer(address, new String(answer, StandardCharsets.UTF_8));
     } catch (UnknownHostException e) {
       return new Answer(Disk.UNKNOWN, "its host name does not resolve");
     } catch (SocketTimeoutException e) {
@@ -114,7 +114,7 @@ final class ControllerPort {
     return socket;
   }
 
-  private static Answer read(String address, String answer) {
+  private static Answer parseAnswer(String address, String answer) {
     if (!answer.startsWith(GREETING)) {
       return new Answer(Disk.RUNNING, "");
     }

@@ -33,10 +33,10 @@ final class ControllerRequests {
     ByteBuffer body = request.serializeWithHeader(header);
     ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + body.remaining());
     try (Socket plain = new Socket();
-        Socket socket = secure(
+        Socket socket = wrapInTlsIfConfigured(
             ControllerPort.connect(plain, address),
             address,
-            new AdminClientConfig(node.client()))) {
+            new AdminClientConfig(node.clientProperties()))) {
       socket.getOutputStream().write(frame.putInt(body.remaining()).put(body).array());
       DataInputStream in = new DataInputStream(socket.getInputStream());
       AbstractResponse response =
@@ -52,8 +52,8 @@ final class ControllerRequests {
     }
   }
 
-  private static Socket secure(Socket plain, String address, AdminClientConfig options)
-      throws IOException {
+  private static Socket wrapInTlsIfConfigured(
+      Socket plain, String address, AdminClientConfig options) throws IOException {
     if (options.getString("security.protocol").equals("PLAINTEXT")) {
       return plain;
     }

@@ -56,9 +56,9 @@ public final class EmptyDisk {
   private EmptyDisk(Path file, Path policy) throws IOException {
     this.file = new ControllerFile(file);
     this.policy = policy;
-    this.disk = this.file.directories().get(0);
+    this.disk = this.file.logDirectories().get(0);
     this.permission = new FormatPermission(disk);
-    this.port = new ControllerPort(this.file.others());
+    this.port = new ControllerPort(this.file.otherControllerAddresses());
     this.quorum = new RunningQuorum(this.file);
   }
 
@@ -75,7 +75,7 @@ public final class EmptyDisk {
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     try {
-      new EmptyDisk(Path.of(arguments[0]), Path.of(arguments[1])).await();
+      new EmptyDisk(Path.of(arguments[0]), Path.of(arguments[1])).awaitFormatPermission();
     } catch (IOException | RuntimeException e) {
       e.printStackTrace(errors);
       System.exit(1);
@@ -83,13 +83,13 @@ public final class EmptyDisk {
     System.exit(0);
   }
 
-  private void await() throws InterruptedException, IOException {
+  private void awaitFormatPermission() throws InterruptedException, IOException {
     Files.createDirectories(disk);
-    port.open(file.bindAddress(), file.address(), this::state);
+    port.open(file.bindAddress(), file.address(), this::diskState);
     Map<String, Answer> before = Map.of();
-    Map<String, Answer> now = port.askOthers();
+    Map<String, Answer> now = port.queryOtherControllers();
     while (!isPermitted(now)) {
-      List<String> running = running(now);
+      List<String> running = runningControllerAddresses(now);
       if (running.isEmpty()) {
         tryNewCluster(before, now);
       } else {
@@ -97,7 +97,7 @@ public final class EmptyDisk {
       }
       Thread.sleep(PAUSE_MILLIS);
       before = now;
-      now = port.askOthers();
+      now = port.queryOtherControllers();
     }
     awaitMajority();
     Optional<VoterIdentity> identity = permission.identity();
@@ -126,9 +126,10 @@ public final class EmptyDisk {
   private void tryRejoin(List<String> running, Map<String, Answer> now) throws IOException {
     RejoinCheck check = quorum.check(running);
     if (check.outcome() == RejoinCheck.Outcome.SAFE) {
-      permit(Reason.QUORUM_CAUGHT_UP, quorum.identity());
+      grantFormatPermission(Reason.QUORUM_CAUGHT_UP, quorum.identity());
     } else if (file.isScaledUp() && permission.isBlank()) {
-      permit(Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(running.get(0))));
+      grantFormatPermission(
+          Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(running.get(0))));
     } else {
       log("has an empty disk, and waits until " + check.awaited(), now);
     }
@@ -137,9 +138,9 @@ public final class EmptyDisk {
   private void tryNewCluster(Map<String, Answer> before, Map<String, Answer> now)
       throws IOException {
     boolean mayBootstrap = Files.readAllLines(policy).contains("bootstrap=true");
-    switch (NewClusterCheck.of(state(), mayBootstrap, before, now)) {
+    switch (NewClusterCheck.of(diskState(), mayBootstrap, before, now)) {
       case SAFE:
-        permit(Reason.NEW_CLUSTER, Optional.empty());
+        grantFormatPermission(Reason.NEW_CLUSTER, Optional.empty());
         break;
       case CONTROLLER_MAY_HAVE_METADATA:
         log("has an empty disk, and waits until all controllers answer", now);
@@ -158,13 +159,13 @@ public final class EmptyDisk {
   }
 
   private void awaitMajority() throws InterruptedException {
-    int majority = (file.others().size() + 1) / 2 + 1;
+    int majority = (file.otherControllerAddresses().size() + 1) / 2 + 1;
     long end = 0;
     while (true) {
-      Map<String, Answer> now = port.askOthers();
+      Map<String, Answer> now = port.queryOtherControllers();
       long permitted =
           now.values().stream().filter(each -> each.disk() == Disk.PERMITTED).count();
-      int running = running(now).size();
+      int running = runningControllerAddresses(now).size();
       if (1 + permitted + running >= majority) {
         end = end == 0 ? System.nanoTime() + MINORITY_WAIT_NANOS : end;
         if (running > 0 || permitted == now.size() || System.nanoTime() > end) {
@@ -179,9 +180,9 @@ public final class EmptyDisk {
     }
   }
 
-  private List<String> running(Map<String, Answer> answers) {
+  private List<String> runningControllerAddresses(Map<String, Answer> answers) {
     List<String> running = new ArrayList<>();
-    file.others().forEach((pod, address) -> {
+    file.otherControllerAddresses().forEach((pod, address) -> {
       if (answers.get(pod).disk() == Disk.RUNNING) {
         running.add(address);
       }
@@ -190,11 +191,11 @@ public final class EmptyDisk {
   }
 
   /** Returns the state of this controller's disks. */
-  private Disk state() {
+  private Disk diskState() {
     if (permission.exists()) {
       return Disk.PERMITTED;
     }
-    for (Path directory : file.directories()) {
+    for (Path directory : file.logDirectories()) {
       if (Files.isDirectory(directory)) {
         try (DirectoryStream<Path> partitions = Files.newDirectoryStream(directory, "*-[0-9]*")) {
           if (partitions.iterator().hasNext()) {
@@ -208,7 +209,8 @@ public final class EmptyDisk {
     return Disk.EMPTY;
   }
 
-  private void permit(Reason reason, Optional<VoterIdentity> identity) throws IOException {
+  private void grantFormatPermission(Reason reason, Optional<VoterIdentity> identity)
+      throws IOException {
     System.out.println(file.pod() + " formats its disk: " + reason.text() + ".");
     permission.grant(reason, identity);
   }

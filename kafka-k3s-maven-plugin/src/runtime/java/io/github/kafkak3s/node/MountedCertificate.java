@@ -27,9 +27,9 @@ public final class MountedCertificate implements SslEngineFactory {
   }
 
   private synchronized SslEngineFactory engines() {
-    PemCertificate now = files.usable();
+    PemCertificate now = files.latestValidCertificate();
     if (!now.equals(used)) {
-      engines = now.engines(options);
+      engines = now.createEngineFactory(options);
       used = now;
     }
     return engines;

@@ -4,8 +4,8 @@ import io.github.kafkak3s.node.Answer.Disk;
 import java.util.Map;
 
 /**
- * The result of checking whether controllers with empty disks may form a new cluster. Only {@link
- * #SAFE} allows a new cluster.
+ * The result of checking whether controllers with empty disks may form a new cluster. Only
+ * {@link #SAFE} allows a new cluster.
  */
 enum NewClusterCheck {
   /** All disks were empty at the same moment. */

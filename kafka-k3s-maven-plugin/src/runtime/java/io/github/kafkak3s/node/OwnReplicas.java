@@ -62,7 +62,7 @@ final class OwnReplicas {
   Optional<String> reasonNotReady() {
     try {
       if (pending == null) {
-        if (!accepts(broker.brokerAddress())) {
+        if (!acceptsConnections(broker.brokerAddress())) {
           return Optional.of("");
         }
         // Kafka opens its port only after it has created a directory for each replica.
@@ -74,14 +74,15 @@ final class OwnReplicas {
         leadersDue = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_SECONDS);
       }
       if (admin == null) {
-        admin = Admin.create(broker.brokerClient());
+        admin = Admin.create(broker.brokerClientProperties());
       }
-      int behind = behind();
+      int behind = countLaggingReplicas();
       return behind == 0
           ? Optional.empty()
           : Optional.of(pod + " copies " + behind + " of " + replicas + " partitions");
     } catch (ExecutionException e) {
-      close(); // Discard the admin client, so that the next attempt creates a client that uses any renewed certificate.
+      close(); // Discard the admin client, so that the next attempt creates a client that uses any
+      // renewed certificate.
       return Optional.of(pod + " does not respond: " + e.getCause());
     } catch (IOException | RuntimeException e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);
@@ -98,14 +99,14 @@ final class OwnReplicas {
     }
   }
 
-  private int behind() throws ExecutionException, InterruptedException {
+  private int countLaggingReplicas() throws ExecutionException, InterruptedException {
     List<String> names = new ArrayList<>(pending.keySet());
     int all = 0;
     for (int from = 0; from < names.size(); from += TOPICS_PER_REQUEST) {
       List<String> some = names.subList(from, Math.min(from + TOPICS_PER_REQUEST, names.size()));
       for (Map.Entry<String, KafkaFuture<TopicDescription>> topic :
           admin.describeTopics(some).topicNameValues().entrySet()) {
-        int behind = behind(topic.getValue());
+        int behind = countLaggingReplicas(topic.getValue());
         all += behind;
         if (behind == 0) {
           pending.remove(topic.getKey());
@@ -115,14 +116,16 @@ final class OwnReplicas {
     return all;
   }
 
-  private int behind(KafkaFuture<TopicDescription> topic)
+  private int countLaggingReplicas(KafkaFuture<TopicDescription> topic)
       throws ExecutionException, InterruptedException {
     int behind = 0;
     try {
       for (TopicPartitionInfo partition : topic.get().partitions()) {
         boolean hasLeader = partition.leader() != null && !partition.leader().isEmpty();
-        if (contains(partition.replicas())
-            && (hasLeader ? !contains(partition.isr()) : System.nanoTime() - leadersDue < 0)) {
+        if (containsThisBroker(partition.replicas())
+            && (hasLeader
+                ? !containsThisBroker(partition.isr())
+                : System.nanoTime() - leadersDue < 0)) {
           behind++;
         }
       }
@@ -135,13 +138,13 @@ final class OwnReplicas {
     return behind;
   }
 
-  private boolean contains(Collection<Node> nodes) {
+  private boolean containsThisBroker(Collection<Node> nodes) {
     return nodes.stream().anyMatch(node -> node.id() == id);
   }
 
   private Map<String, Integer> countReplicasOnDisk() throws IOException {
     Map<String, Integer> topics = new TreeMap<>();
-    for (Path disk : broker.directories()) {
+    for (Path disk : broker.logDirectories()) {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(disk)) {
         for (Path entry : entries) {
           String name = entry.getFileName().toString();
@@ -157,7 +160,7 @@ final class OwnReplicas {
     return topics;
   }
 
-  private static boolean accepts(String address) {
+  private static boolean acceptsConnections(String address) {
     int colon = address.lastIndexOf(':');
     try (Socket socket = new Socket()) {
       socket.connect(

@@ -49,7 +49,7 @@ final class PemCertificate {
         "ssl.truststore.certificates", new Password(authorities));
     SslEngineFactory read;
     try {
-      read = engines(Map.of(
+      read = createEngineFactory(Map.of(
           "ssl.protocol",
           "TLS",
           "ssl.cipher.suites",
@@ -76,7 +76,7 @@ final class PemCertificate {
    * Returns Kafka's default engine factory for this certificate, with the rest of a listener's
    * config.
    */
-  SslEngineFactory engines(Map<String, ?> options) {
+  SslEngineFactory createEngineFactory(Map<String, ?> options) {
     Map<String, Object> all = new HashMap<>(options);
     all.remove(KEYS);
     all.remove(TRUST);
@@ -103,8 +103,8 @@ final class PemCertificate {
         "other nodes would reject tls.crt with this ca.crt (" + trustError.orElse("") + ")");
     List<String> superUsers = List.of(String.valueOf(options.get("super.users")).split(";"));
     rejectIf(
-        superUsers.contains(last.user()) && !superUsers.contains(user()),
-        "its principal is " + user() + ", but super.users has " + last.user());
+        superUsers.contains(last.principalName()) && !superUsers.contains(principalName()),
+        "its principal is " + principalName() + ", but super.users has " + last.principalName());
     for (String option : HOSTS) {
       for (String host : String.valueOf(options.get(option)).split("[^\\w.-]+")) {
         rejectIf(last.coversHost(host) && !coversHost(host), "tls.crt lacks the host name " + host);
@@ -153,7 +153,7 @@ final class PemCertificate {
     }
   }
 
-  private String user() {
+  private String principalName() {
     return "User:" + chain[0].getSubjectX500Principal().getName();
   }
 

@@ -6,8 +6,8 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.PartitionData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 
 /**
- * The result of checking whether a voter may rejoin a running quorum with an empty disk. {@link
- * RunningQuorum} explains when rejoining is safe.
+ * The result of checking whether a voter may rejoin a running quorum with an empty disk.
+ * {@link RunningQuorum} explains when rejoining is safe.
  */
 final class RejoinCheck {
   /** The possible results. Only {@link #SAFE} allows formatting. */

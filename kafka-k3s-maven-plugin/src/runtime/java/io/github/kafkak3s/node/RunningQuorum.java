@@ -52,7 +52,7 @@ final class RunningQuorum {
     String failure = "";
     for (String address : running) {
       try {
-        describe(address);
+        fetchQuorumState(address);
         return RejoinCheck.of(file.nodeId(), first, last);
       } catch (IOException e) {
         failure = e.getMessage();
@@ -62,7 +62,7 @@ final class RunningQuorum {
   }
 
   /** Fetches the quorum state. Fails unless the controller is the leader. */
-  private void describe(String address) throws IOException {
+  private void fetchQuorumState(String address) throws IOException {
     DescribeQuorumRequest request = new DescribeQuorumRequest.Builder(
             DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))
         .build((short) 2);
@@ -89,10 +89,11 @@ final class RunningQuorum {
       }
       isVoter |= voter.replicaId() == file.nodeId();
       Listener at = nodes.find(voter.replicaId()).listeners().iterator().next();
-      voters.add(voter(voter.replicaId(), at.host() + ":" + at.port(), voter.replicaDirectoryId()));
+      voters.add(
+          formatVoter(voter.replicaId(), at.host() + ":" + at.port(), voter.replicaDirectoryId()));
     }
     return isVoter
-        ? Optional.of(new VoterIdentity(clusterId(leader), String.join(",", voters)))
+        ? Optional.of(new VoterIdentity(fetchClusterId(leader), String.join(",", voters)))
         : Optional.empty();
   }
 
@@ -103,12 +104,12 @@ final class RunningQuorum {
    */
   VoterIdentity identityWithoutLeader(String running) throws IOException {
     return new VoterIdentity(
-        clusterId(running),
-        voter(file.nodeId(), file.address(), Uuid.randomUuid()) + ","
-            + voter(Integer.MAX_VALUE, running, Uuid.randomUuid()));
+        fetchClusterId(running),
+        formatVoter(file.nodeId(), file.address(), Uuid.randomUuid()) + ","
+            + formatVoter(Integer.MAX_VALUE, running, Uuid.randomUuid()));
   }
 
-  private static String voter(int id, String address, Uuid directory) {
+  private static String formatVoter(int id, String address, Uuid directory) {
     return id + "@" + address + ":" + directory;
   }
 
@@ -116,7 +117,7 @@ final class RunningQuorum {
    * Queries a controller for the cluster id. Controllers accept the DescribeCluster request here,
    * because a dynamic quorum needs metadata version 3.9 or later.
    */
-  private String clusterId(String address) throws IOException {
+  private String fetchClusterId(String address) throws IOException {
     DescribeClusterRequest request = new DescribeClusterRequest(
         new DescribeClusterRequestData().setEndpointType(EndpointType.CONTROLLER.id()), (short) 1);
     return ((DescribeClusterResponseData) ControllerRequests.send(file, address, request))

@@ -20,7 +20,7 @@ final class VoterDisk {
   static void format(ControllerFile file, VoterIdentity identity) throws IOException {
     Path options = Files.createTempFile("voter", ".properties");
     try (Writer writer = Files.newBufferedWriter(options)) {
-      file.withoutVoters().store(writer, null);
+      file.propertiesWithoutStaticVoters().store(writer, null);
     }
     String[] arguments = {
       "format",

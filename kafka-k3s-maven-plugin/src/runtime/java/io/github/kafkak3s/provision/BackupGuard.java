@@ -22,8 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Prevents the provisioner from recreating a missing topic as an empty topic if it can be restored
- * from a backup. This class reads the backup ledger topic, which the class {@code Ledger} in {@code
- * backup.jar} defines.
+ * from a backup. This class reads the backup ledger topic, which the class {@code Ledger} in
+ * {@code backup.jar} defines.
  */
 final class BackupGuard {
   private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
@@ -41,9 +41,9 @@ final class BackupGuard {
 
   /** Waits until the restore in kafka.yaml, if there is one, is complete. */
   void awaitRestore(Admin admin, Log log) throws ExecutionException, InterruptedException {
-    for (Item restore : state.of("restore")) {
+    for (Item restore : state.itemsOfKind("restore")) {
       while (!readLedger(admin).containsKey(RESTORE_KEY + restore.name())) {
-        log.once("waiting until the restore in kafka.yaml is complete");
+        log.printOnce("waiting until the restore in kafka.yaml is complete");
         Thread.sleep(POLL_MILLIS);
       }
     }
@@ -55,8 +55,8 @@ final class BackupGuard {
    */
   List<Item> withoutVanishedTopics(Admin admin, Changes changes)
       throws ExecutionException, InterruptedException {
-    List<Item> topics = state.of("topic");
-    if (state.of("backup").isEmpty()) {
+    List<Item> topics = state.itemsOfKind("topic");
+    if (state.itemsOfKind("backup").isEmpty()) {
       return topics;
     }
     Map<String, String> ledger = readLedger(admin);
@@ -67,7 +67,7 @@ final class BackupGuard {
     for (Item topic : backedUp) {
       Instant expiry = Instant.parse(ledger.get(TOPIC_KEY + topic.name()));
       if (topic.isAbsent()) {
-        forget(topic.name());
+        removeFromLedger(topic.name());
       } else if (!existing.contains(topic.name()) && expiry.isAfter(Instant.now())) {
         topics.remove(topic);
         changes.refuse("Topic " + topic.name() + " has vanished, and is not created empty because"
@@ -82,7 +82,7 @@ final class BackupGuard {
    * Removes a deliberately deleted topic from the backup ledger, so that the topic can be declared
    * and created again.
    */
-  private void forget(String topic) throws ExecutionException, InterruptedException {
+  private void removeFromLedger(String topic) throws ExecutionException, InterruptedException {
     try (Producer<String, String> producer =
         new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
       producer

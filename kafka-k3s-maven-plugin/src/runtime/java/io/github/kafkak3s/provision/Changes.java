@@ -76,7 +76,7 @@ final class Changes {
 
     @Override
     public String toString() {
-      return change + ": " + Log.reason(cause);
+      return change + ": " + Log.messageWithCauses(cause);
     }
   }
 
@@ -164,7 +164,7 @@ final class Changes {
           if (change.check != null) {
             awaitPropagation(change.check);
           }
-          log.line(change.description);
+          log.printLine(change.description);
         } catch (ExecutionException e) {
           fail(stage, change.description, e.getCause());
           hasFailed = true;

@@ -78,14 +78,14 @@ final class ClusterChanges {
   Changes compareConfigs(Admin admin, Map<String, Integer> growing)
       throws ExecutionException, InterruptedException {
     Changes changes = new Changes();
-    compareInheritedConfigs(admin, changes, growing).compareConfigs(state.of("topic"));
+    compareInheritedConfigs(admin, changes, growing).compareConfigs(state.itemsOfKind("topic"));
     return changes;
   }
 
   /**
-   * Compares the cluster-wide default configs and the configs of internal topics. Returns a {@code
-   * TopicChanges} for comparing the declared topics, which depend on those defaults. Cluster-wide
-   * defaults that are not declared stay unchanged.
+   * Compares the cluster-wide default configs and the configs of internal topics. Returns a
+   * {@code TopicChanges} for comparing the declared topics, which depend on those defaults.
+   * Cluster-wide defaults that are not declared stay unchanged.
    */
   private TopicChanges compareInheritedConfigs(
       Admin admin, Changes changes, Map<String, Integer> growing)
@@ -97,7 +97,7 @@ final class ClusterChanges {
     Map<String, String> desired = state.options("default");
     actual.keySet().retainAll(desired.keySet());
     boolean allTopicsGrow =
-        state.of("replicate").stream().anyMatch(line -> line.name().equals("*"));
+        state.itemsOfKind("replicate").stream().anyMatch(line -> line.name().equals("*"));
     if (!growing.isEmpty() && allTopicsGrow) {
       desired.put(
           MIN_IN_SYNC_REPLICAS_CONFIG, actual.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1"));
@@ -118,10 +118,10 @@ final class ClusterChanges {
       throws ExecutionException, InterruptedException {
     Set<String> topics =
         admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
-    for (Item topic : state.of("replicate")) {
+    for (Item topic : state.itemsOfKind("replicate")) {
       String minIsr = topic.options().get(MIN_IN_SYNC_REPLICAS_CONFIG);
       if (minIsr != null && topics.contains(topic.name())) {
-        ConfigResource resource = DynamicConfigs.topic(topic.name());
+        ConfigResource resource = DynamicConfigs.topicResource(topic.name());
         Map<String, String> desired = Map.of(MIN_IN_SYNC_REPLICAS_CONFIG, minIsr);
         Map<String, String> actual =
             new DynamicConfigs(admin).overrides(List.of(resource)).get(resource);
@@ -134,17 +134,17 @@ final class ClusterChanges {
 
   private void compareUsers(Admin admin, Changes changes)
       throws ExecutionException, InterruptedException, IOException {
-    List<Item> users = state.of("user");
+    List<Item> users = state.itemsOfKind("user");
     if (users.isEmpty()) {
       return;
     }
-    boolean byCertificate = state.of("login").get(0).name().equals("mutual-tls");
+    boolean byCertificate = state.itemsOfKind("login").get(0).name().equals("mutual-tls");
     UserChanges userChanges = new UserChanges(admin, changes, client, byCertificate);
     if (passwords != null) {
       userChanges.comparePasswords(users, passwords, userServers);
     }
     userChanges.compareQuotas(users);
     new PermissionChanges(admin, changes, byCertificate)
-        .compare(users, state.of("allow"), state.of("deny"));
+        .compare(users, state.itemsOfKind("allow"), state.itemsOfKind("deny"));
   }
 }

@@ -93,7 +93,7 @@ final class DesiredState {
   }
 
   /** Returns the items of a kind, in order. */
-  List<Item> of(String kind) {
+  List<Item> itemsOfKind(String kind) {
     List<Item> found = new ArrayList<>();
     for (Item item : items) {
       if (item.kind().equals(kind)) {
@@ -106,7 +106,7 @@ final class DesiredState {
   /** Merges the options of items that have no name, such as {@code feature group.version=1}. */
   Map<String, String> options(String kind) {
     Map<String, String> options = new TreeMap<>();
-    for (Item item : of(kind)) {
+    for (Item item : itemsOfKind(kind)) {
       options.putAll(item.options(1));
     }
     return options;

@@ -30,11 +30,11 @@ final class DynamicConfigs {
     this.admin = admin;
   }
 
-  static ConfigResource topic(String name) {
+  static ConfigResource topicResource(String name) {
     return new ConfigResource(ConfigResource.Type.TOPIC, name);
   }
 
-  static ConfigResource broker(int id) {
+  static ConfigResource brokerResource(int id) {
     return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
   }
 
@@ -67,7 +67,7 @@ final class DynamicConfigs {
   }
 
   /** Returns the value in effect, whether it is set on the resource or inherited. */
-  ConfigEntry effective(ConfigResource resource, String name)
+  ConfigEntry effectiveConfigEntry(ConfigResource resource, String name)
       throws ExecutionException, InterruptedException {
     return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name);
   }

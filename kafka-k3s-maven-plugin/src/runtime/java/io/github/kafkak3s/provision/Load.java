@@ -14,7 +14,7 @@ final class Load {
     total.merge(broker, count, Integer::sum);
   }
 
-  int of(String topic, int broker) {
+  int countFor(String topic, int broker) {
     return byTopic.getOrDefault(topic, Map.of()).getOrDefault(broker, 0);
   }
 
@@ -23,8 +23,8 @@ final class Load {
   }
 
   /** Orders brokers by their count for a topic, then by their total; the least loaded is first. */
-  Comparator<Integer> order(String topic) {
-    return Comparator.<Integer>comparingInt(broker -> of(topic, broker))
+  Comparator<Integer> leastLoadedFirst(String topic) {
+    return Comparator.<Integer>comparingInt(broker -> countFor(topic, broker))
         .thenComparingInt(this::total);
   }
 }

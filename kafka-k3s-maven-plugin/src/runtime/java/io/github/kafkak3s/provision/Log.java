@@ -17,7 +17,7 @@ final class Log {
    * Returns the messages of an exception and its causes. The causes are included because only the
    * innermost message of a TLS error is useful.
    */
-  static String reason(Throwable error) {
+  static String messageWithCauses(Throwable error) {
     StringBuilder text = new StringBuilder(String.valueOf(error.getMessage()));
     for (Throwable cause = error.getCause(); cause != null; cause = cause.getCause()) {
       if (cause.getMessage() != null && text.indexOf(cause.getMessage()) < 0) {
@@ -27,22 +27,22 @@ final class Log {
     return text.toString();
   }
 
-  void line(String text) {
+  void printLine(String text) {
     out.println(text);
   }
 
   /** Prints a line unless it was printed since the last {@link #allowRepeats}. */
-  void once(String text) {
+  void printOnce(String text) {
     if (printed.add(text)) {
-      line(text);
+      printLine(text);
     }
   }
 
   /** Reports a failed request once per type of error, because each timeout has a new message. */
-  void waitingForCluster(Exception error) {
+  void reportWaitingForCluster(Exception error) {
     Throwable cause = error.getCause() == null ? error : error.getCause();
     if (printed.add(cause.getClass().getName())) {
-      line("waiting for the cluster: " + reason(cause));
+      printLine("waiting for the cluster: " + messageWithCauses(cause));
     }
   }
 

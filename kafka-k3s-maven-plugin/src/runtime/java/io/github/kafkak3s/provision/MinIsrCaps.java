@@ -12,11 +12,12 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 
 /**
  * Temporarily lowers {@code min.insync.replicas} during a move, so that topics with fewer replicas
- * than that minimum stay writable. <p>Kafka caps the minimum at the number of replicas, but counts
- * a new replica as soon as copying starts. Writes with {@code acks=all} would then fail until
- * copying ends, so this class sets the capped value as a topic override during the move. If the
- * mover is killed, the override remains; its value equals the minimum that was in effect before the
- * move.
+ * than that minimum stay writable.
+ *
+ * <p>Kafka caps the minimum at the number of replicas, but counts a new replica as soon as copying
+ * starts. Writes with {@code acks=all} would then fail until copying ends, so this class sets the
+ * capped value as a topic override during the move. If the mover is killed, the override remains;
+ * its value equals the minimum that was in effect before the move.
  */
 final class MinIsrCaps {
   private final Map<String, ConfigEntry> originals = new HashMap<>();
@@ -32,13 +33,14 @@ final class MinIsrCaps {
     moving.forEach(each -> factors.merge(each.id().topic(), each.replicas().size(), Math::min));
     for (Map.Entry<String, Integer> factor : factors.entrySet()) {
       String topic = factor.getKey();
-      ConfigEntry minIsr =
-          configs.effective(DynamicConfigs.topic(topic), MIN_IN_SYNC_REPLICAS_CONFIG);
+      ConfigEntry minIsr = configs.effectiveConfigEntry(
+          DynamicConfigs.topicResource(topic), MIN_IN_SYNC_REPLICAS_CONFIG);
       if (Integer.parseInt(minIsr.value()) > factor.getValue()) {
         originals.putIfAbsent(topic, minIsr);
         String cap = factor.getValue().toString();
-        configs.set(DynamicConfigs.topic(topic), MIN_IN_SYNC_REPLICAS_CONFIG, cap);
-        log.once("topic " + topic + ": min.insync.replicas=" + cap + " while its replicas move");
+        configs.set(DynamicConfigs.topicResource(topic), MIN_IN_SYNC_REPLICAS_CONFIG, cap);
+        log.printOnce(
+            "topic " + topic + ": min.insync.replicas=" + cap + " while its replicas move");
       }
     }
   }
@@ -47,9 +49,10 @@ final class MinIsrCaps {
     for (Map.Entry<String, ConfigEntry> topic : originals.entrySet()) {
       ConfigEntry original = topic.getValue();
       if (original.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG) {
-        configs.set(DynamicConfigs.topic(topic.getKey()), original.name(), original.value());
+        configs.set(
+            DynamicConfigs.topicResource(topic.getKey()), original.name(), original.value());
       } else {
-        configs.delete(DynamicConfigs.topic(topic.getKey()), original.name());
+        configs.delete(DynamicConfigs.topicResource(topic.getKey()), original.name());
       }
     }
     originals.clear();

@@ -63,11 +63,11 @@ final class Mover {
   }
 
   /** Reads the cluster and starts at most one batch. */
-  Progress round(Admin admin) throws ExecutionException, InterruptedException {
+  Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
     DynamicConfigs configs = new DynamicConfigs(admin);
     Layout layout = Layout.read(admin);
     Map<ConfigResource, Map<String, String>> brokerConfigs = configs.overrides(
-        layout.brokers().stream().map(DynamicConfigs::broker).collect(Collectors.toList()));
+        layout.brokers().stream().map(DynamicConfigs::brokerResource).collect(Collectors.toList()));
     throttles.adopt(configs, layout, brokerConfigs);
     underfilled.update(configs, layout, brokerConfigs);
     Set<Integer> stopped = stoppedBrokers(layout);
@@ -84,7 +84,7 @@ final class Mover {
         || !plan.obstacles().isEmpty()
         || !underfilled.ids().isEmpty()
         || throttles.areSet();
-    if (hasWork && (!isConfirmed(layout) || waitsFor(stopped))) {
+    if (hasWork && (!isConfirmed(layout) || shouldWaitForBrokers(stopped))) {
       return Progress.BUSY;
     }
     reassignments.electLeaders(admin);
@@ -98,7 +98,7 @@ final class Mover {
       return Progress.BUSY;
     }
     throttles.remove(configs, layout.brokers());
-    if (!plan.has(Effect.WAIT)) {
+    if (!plan.hasObstacleWithEffect(Effect.WAIT)) {
       underfilled.clear(configs, brokerConfigs);
     }
     return finish(admin, layout, plan, stopped);
@@ -140,8 +140,8 @@ final class Mover {
     return stopped;
   }
 
-  private boolean waitsFor(Set<Integer> stopped) {
-    stopped.forEach(id -> log.once("waiting for broker " + id + " to start"));
+  private boolean shouldWaitForBrokers(Set<Integer> stopped) {
+    stopped.forEach(id -> log.printOnce("waiting for broker " + id + " to start"));
     return !stopped.isEmpty()
         && System.nanoTime() - allBrokersLastSeenNanos < BROKER_TIMEOUT.toNanos();
   }
@@ -150,36 +150,36 @@ final class Mover {
   private Progress finish(Admin admin, Layout layout, Plan plan, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
     Set<Integer> withReplicas = layout.replicaCounts().keySet();
-    boolean isWaiting = plan.has(Effect.WAIT);
+    boolean isWaiting = plan.hasObstacleWithEffect(Effect.WAIT);
     for (int id : goals.added()) {
       if (stopped.contains(id) && !withReplicas.contains(id)) {
-        log.once("waiting for broker " + id + " to start");
+        log.printOnce("waiting for broker " + id + " to start");
         isWaiting = true;
       }
     }
     for (int id : goals.draining()) {
       if (!withReplicas.contains(id)) {
-        log.once("broker " + id + " is empty");
+        log.printOnce("broker " + id + " is empty");
       }
     }
     for (int id : goals.removed()) {
       if (layout.brokers().contains(id)) {
-        log.once("waiting for removed broker " + id + " to stop");
+        log.printOnce("waiting for removed broker " + id + " to stop");
         isWaiting = true;
       } else if (!withReplicas.contains(id)) {
         unregister(admin, id);
       }
     }
-    messages(plan, Effect.NONE).forEach(log::once);
-    messages(plan, Effect.WAIT).forEach(log::once);
-    failures = messages(plan, Effect.FAIL);
+    obstacleMessages(plan, Effect.NONE).forEach(log::printOnce);
+    obstacleMessages(plan, Effect.WAIT).forEach(log::printOnce);
+    failures = obstacleMessages(plan, Effect.FAIL);
     if (!failures.isEmpty()) {
       return Progress.BLOCKED;
     }
     return isWaiting ? Progress.BUSY : Progress.SETTLED;
   }
 
-  private static List<String> messages(Plan plan, Effect effect) {
+  private static List<String> obstacleMessages(Plan plan, Effect effect) {
     return plan.obstacles().entrySet().stream()
         .filter(obstacle -> obstacle.getKey().effect() == effect)
         .map(obstacle -> obstacle.getKey().message(obstacle.getValue()))
@@ -193,7 +193,7 @@ final class Mover {
   private void unregister(Admin admin, int id) throws ExecutionException, InterruptedException {
     try {
       admin.unregisterBroker(id).all().get();
-      log.once("unregister broker " + id);
+      log.printOnce("unregister broker " + id);
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof BrokerIdNotRegisteredException)) {
         throw e;

@@ -98,10 +98,10 @@ final class PermissionChanges {
           + " of user " + rule.name() + ". Remove it, or upgrade first.");
       return;
     }
-    desired.add(binding(rule, operation, permission));
+    desired.add(toAclBinding(rule, operation, permission));
   }
 
-  private AclBinding binding(
+  private AclBinding toAclBinding(
       Item permission, AclOperation operation, AclPermissionType permissionType) {
     ResourceType type = ResourceType.valueOf(enumName(permission.token(3)));
     String name = permission.token(4);

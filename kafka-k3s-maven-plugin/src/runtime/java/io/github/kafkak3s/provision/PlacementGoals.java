@@ -37,13 +37,13 @@ final class PlacementGoals {
   private final long throttle;
 
   PlacementGoals(DesiredState state) {
-    state.of("replicate").forEach(this::readFactor);
-    state.of("topic").forEach(this::readFactor);
-    state.of("shrink").forEach(topic -> shrinking.add(topic.name()));
+    state.itemsOfKind("replicate").forEach(this::readFactor);
+    state.itemsOfKind("topic").forEach(this::readFactor);
+    state.itemsOfKind("shrink").forEach(topic -> shrinking.add(topic.name()));
     added = brokerIds(state, "added");
     draining = brokerIds(state, "drain");
     removed = brokerIds(state, "removed");
-    throttle = state.of("throttle").stream()
+    throttle = state.itemsOfKind("throttle").stream()
         .mapToLong(line -> Long.parseLong(line.name()))
         .findFirst()
         .orElse(DEFAULT_THROTTLE);
@@ -58,7 +58,7 @@ final class PlacementGoals {
 
   private static Set<Integer> brokerIds(DesiredState state, String kind) {
     Set<Integer> ids = new TreeSet<>();
-    state.of(kind).forEach(line -> ids.add(Integer.valueOf(line.name())));
+    state.itemsOfKind(kind).forEach(line -> ids.add(Integer.valueOf(line.name())));
     return ids;
   }
 

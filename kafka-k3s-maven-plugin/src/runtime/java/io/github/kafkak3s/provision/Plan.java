@@ -28,10 +28,10 @@ final class Plan {
   Plan(Layout layout, Disks disks, Limit limit) {
     this.disks = disks;
     this.limit = limit;
-    layout.partitions().forEach(partition -> count(partition, 1));
+    layout.partitions().forEach(partition -> adjustLoad(partition, 1));
   }
 
-  private void count(Partition partition, int change) {
+  private void adjustLoad(Partition partition, int change) {
     String topic = partition.id().topic();
     List<Integer> brokers = replicasOf(partition);
     brokers.forEach(broker -> replicas.add(topic, broker, change));
@@ -50,16 +50,16 @@ final class Plan {
         bytes += disks.size(partition);
       }
     }
-    count(partition, -1);
+    adjustLoad(partition, -1);
     if (target.equals(partition.replicas())) {
       moves.remove(partition);
     } else {
       moves.put(partition, List.copyOf(target));
     }
-    count(partition, 1);
+    adjustLoad(partition, 1);
   }
 
-  void report(Obstacle obstacle, Partition partition) {
+  void recordObstacle(Obstacle obstacle, Partition partition) {
     obstacles.computeIfAbsent(obstacle, key -> new ArrayList<>()).add(partition.id());
   }
 
@@ -88,7 +88,7 @@ final class Plan {
     return obstacles;
   }
 
-  boolean has(Obstacle.Effect effect) {
+  boolean hasObstacleWithEffect(Obstacle.Effect effect) {
     return obstacles.keySet().stream().anyMatch(obstacle -> obstacle.effect() == effect);
   }
 

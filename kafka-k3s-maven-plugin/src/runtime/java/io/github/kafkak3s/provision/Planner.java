@@ -30,7 +30,7 @@ final class Planner {
     this.layout = layout;
     this.goals = goals;
     this.plan = plan;
-    this.available = staying(new ArrayList<>(layout.brokers()));
+    this.available = withoutLeavingBrokers(new ArrayList<>(layout.brokers()));
   }
 
   /**
@@ -61,17 +61,17 @@ final class Planner {
     List<Integer> current = partition.replicas();
     int factor = goals.replicationFactor(partition);
     if (factor > current.size() && factor > available.size()) {
-      plan.report(Obstacle.TOO_FEW_BROKERS, partition);
+      plan.recordObstacle(Obstacle.TOO_FEW_BROKERS, partition);
       factor = current.size();
     }
-    List<Integer> target = staying(current);
+    List<Integer> target = withoutLeavingBrokers(current);
     if (target.size() == current.size() && factor == current.size()) {
       return;
     }
     if (!partition.hasLeader()) {
       boolean isLost = goals.removed().containsAll(current)
           || goals.removed().stream().anyMatch(partition::isInSync);
-      plan.report(isLost ? Obstacle.ONLY_ON_REMOVED_BROKER : Obstacle.NO_LEADER, partition);
+      plan.recordObstacle(isLost ? Obstacle.ONLY_ON_REMOVED_BROKER : Obstacle.NO_LEADER, partition);
       return;
     }
     boolean areAllInSync = target.stream().allMatch(partition::isInSync);
@@ -80,14 +80,15 @@ final class Planner {
     List<Integer> stuck = keepLeavingReplicas(partition, target, factor);
     if (factor < current.size()
         && !(areAllInSync && stuck.stream().allMatch(partition::isInSync))) {
-      plan.report(Obstacle.NOT_IN_SYNC, partition);
+      plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
       return;
     }
     if (isOutOfRoom) {
-      plan.report(Obstacle.NO_ROOM, partition);
+      plan.recordObstacle(Obstacle.NO_ROOM, partition);
     } else if (!stuck.isEmpty()) {
       boolean isRemoved = !Collections.disjoint(stuck, goals.removed());
-      plan.report(isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
+      plan.recordObstacle(
+          isRemoved ? Obstacle.NO_REPLACEMENT : Obstacle.NO_OTHER_BROKER, partition);
     }
     if (!target.contains(current.get(0))
         || goals.isLeaving(current.get(0))
@@ -97,7 +98,7 @@ final class Planner {
     plan.assign(partition, target);
   }
 
-  private List<Integer> staying(List<Integer> brokers) {
+  private List<Integer> withoutLeavingBrokers(List<Integer> brokers) {
     return brokers.stream()
         .filter(broker -> !goals.isLeaving(broker))
         .collect(Collectors.toCollection(ArrayList::new));
@@ -111,7 +112,7 @@ final class Planner {
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
     while (target.size() > factor || (target.size() + leaving > factor && canGainRack(target))) {
-      target.remove(mostDispensable(partition, target));
+      target.remove(chooseReplicaToRemove(partition, target));
     }
   }
 
@@ -125,12 +126,12 @@ final class Planner {
    * Returns the best replica to remove. Prefers a replica that shares its rack with another
    * replica, then a follower, then the replica on the most loaded broker.
    */
-  private Integer mostDispensable(Partition partition, List<Integer> replicas) {
+  private Integer chooseReplicaToRemove(Partition partition, List<Integer> replicas) {
     return Collections.max(
         replicas,
         Comparator.comparing((Integer broker) -> layout.sharesRack(broker, replicas))
             .thenComparing(broker -> !broker.equals(partition.replicas().get(0)))
-            .thenComparing(plan.replicas().order(partition.id().topic())));
+            .thenComparing(plan.replicas().leastLoadedFirst(partition.id().topic())));
   }
 
   /**
@@ -149,7 +150,7 @@ final class Planner {
       }
       Optional<Integer> next = candidates.stream()
           .filter(broker -> plan.fits(partition, broker))
-          .min(plan.replicas().order(partition.id().topic()));
+          .min(plan.replicas().leastLoadedFirst(partition.id().topic()));
       if (next.isEmpty()) {
         return false;
       }
@@ -189,7 +190,7 @@ final class Planner {
    */
   private void choosePreferredLeader(Partition partition, List<Integer> target) {
     int current = partition.replicas().get(0);
-    Optional<Integer> best = staying(target).stream()
+    Optional<Integer> best = withoutLeavingBrokers(target).stream()
         .min(Comparator.comparingInt(
             broker -> plan.leaders().total(broker) - (broker == current ? 1 : 0)));
     if (best.isPresent()) {
@@ -205,9 +206,9 @@ final class Planner {
    */
   private boolean checkAllInSync() {
     for (Partition partition : layout.partitions()) {
-      if (!staying(partition.replicas()).stream()
+      if (!withoutLeavingBrokers(partition.replicas()).stream()
           .allMatch(broker -> partition.isInSync(broker) && available.contains(broker))) {
-        plan.report(Obstacle.NOT_IN_SYNC, partition);
+        plan.recordObstacle(Obstacle.NOT_IN_SYNC, partition);
       }
     }
     return !plan.obstacles().containsKey(Obstacle.NOT_IN_SYNC);

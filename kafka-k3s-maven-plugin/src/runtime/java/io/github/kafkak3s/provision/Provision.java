@@ -125,7 +125,7 @@ public final class Provision {
   private Exit applyOnly() throws InterruptedException, IOException {
     Exit exit = applyAll();
     if (exit == Exit.DONE) {
-      log.line("Topics and users match the declared state.");
+      log.printLine("Topics and users match the declared state.");
     }
     return exit;
   }
@@ -136,7 +136,7 @@ public final class Provision {
   }
 
   private Exit applyAll() throws InterruptedException, IOException {
-    QuorumGrowth quorum = new QuorumGrowth(state.of("controller"), log);
+    QuorumGrowth quorum = new QuorumGrowth(state.itemsOfKind("controller"), log);
     return apply(admin -> {
       quorum.awaitVoters(admin);
       new BackupGuard(state, client).awaitRestore(admin, log);
@@ -157,36 +157,36 @@ public final class Provision {
     long end = System.nanoTime() + (goals.removed().isEmpty() ? 0 : REMOVAL_WATCH.toNanos());
     while (exit == Exit.DONE && (!goals.draining().isEmpty() || System.nanoTime() - end < 0)) {
       Thread.sleep(WATCH_POLL_MILLIS);
-      exit = report(settle(mover), mover);
+      exit = report(runMoverUntilIdle(mover), mover);
     }
     return exit;
   }
 
   private Exit move(Mover mover) throws InterruptedException, IOException {
-    Progress progress = settle(mover);
+    Progress progress = runMoverUntilIdle(mover);
     // The new replicas exist now, so apply the min.insync.replicas increases that were postponed.
     Exit exit = cluster.hasPostponedConfigs()
         ? apply(admin -> cluster.compareConfigs(admin, Map.of()))
         : Exit.DONE;
     exit = exit == Exit.DONE ? report(progress, mover) : exit;
     if (exit == Exit.DONE) {
-      log.line(MATCHES);
+      log.printLine(MATCHES);
     }
     return exit;
   }
 
   /** Runs the mover until it is no longer busy. */
-  private Progress settle(Mover mover) throws InterruptedException {
+  private Progress runMoverUntilIdle(Mover mover) throws InterruptedException {
     while (true) {
       try (Admin admin = connect()) {
-        Progress progress = mover.round(admin);
+        Progress progress = mover.runRound(admin);
         while (progress == Progress.BUSY) {
           Thread.sleep(MOVE_POLL_MILLIS);
-          progress = mover.round(admin);
+          progress = mover.runRound(admin);
         }
         return progress;
       } catch (ExecutionException | KafkaException e) {
-        log.waitingForCluster(e);
+        log.reportWaitingForCluster(e);
       }
       Thread.sleep(RETRY_MILLIS);
     }
@@ -216,12 +216,12 @@ public final class Provision {
         firstFailureNanos = OptionalLong.of(firstFailureNanos.orElse(System.nanoTime()));
         if (isPermanent
             || System.nanoTime() - firstFailureNanos.getAsLong() > RETRY_TIMEOUT.toNanos()) {
-          changes.refused().forEach(log::line);
+          changes.refused().forEach(log::printLine);
           return isPermanent ? Exit.IMPOSSIBLE : Exit.NOT_YET;
         }
         failedBefore = failures.stream().map(Failure::change).collect(Collectors.toSet());
       } catch (ExecutionException | KafkaException e) {
-        log.waitingForCluster(e);
+        log.reportWaitingForCluster(e);
       }
       Thread.sleep(RETRY_MILLIS);
     }
@@ -238,7 +238,7 @@ public final class Provision {
             && !failure.isAlreadyApplied());
     for (Failure failure : failures) {
       if (isPermanent || failure.isTemporary()) {
-        log.once((isPermanent ? "failed: " : "waiting: ") + failure);
+        log.printOnce((isPermanent ? "failed: " : "waiting: ") + failure);
       }
     }
     return isPermanent;
@@ -246,8 +246,8 @@ public final class Provision {
 
   private void logRemaining(List<String> problems) {
     if (!problems.isEmpty()) {
-      log.line("Everything is applied, except:");
-      problems.forEach(log::line);
+      log.printLine("Everything is applied, except:");
+      problems.forEach(log::printLine);
     }
   }
 

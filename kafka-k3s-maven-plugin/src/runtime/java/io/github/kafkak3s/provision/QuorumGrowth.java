@@ -47,7 +47,7 @@ final class QuorumGrowth {
       if (missing.isEmpty()) {
         return;
       }
-      log.once("waiting for controllers to join the quorum: "
+      log.printOnce("waiting for controllers to join the quorum: "
           + missing.stream().map(String::valueOf).collect(Collectors.joining(", ")));
       Thread.sleep(POLL_MILLIS);
     }
@@ -63,7 +63,7 @@ final class QuorumGrowth {
           .updateFeatures(Map.of(FEATURE, update), new UpdateFeaturesOptions())
           .all()
           .get();
-      log.line("features: " + FEATURE + "=" + DYNAMIC + " (was 0)");
+      log.printLine("features: " + FEATURE + "=" + DYNAMIC + " (was 0)");
     }
     QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();
     Set<Integer> voters = new HashSet<>();
@@ -77,10 +77,10 @@ final class QuorumGrowth {
         for (ReplicaState observer : quorum.observers()) {
           if (observer.replicaId() == id && !addresses.isEmpty()) {
             admin
-                .addRaftVoter(id, observer.replicaDirectoryId(), endpoints(addresses))
+                .addRaftVoter(id, observer.replicaDirectoryId(), parseEndpoints(addresses))
                 .all()
                 .get();
-            log.line("controller " + id + " votes in the quorum");
+            log.printLine("controller " + id + " votes in the quorum");
           }
         }
       }
@@ -89,7 +89,7 @@ final class QuorumGrowth {
   }
 
   /** Parses {@code CONTROLLER://kafka-1.kafka:9093,…}. */
-  private static Set<RaftVoterEndpoint> endpoints(String addresses) {
+  private static Set<RaftVoterEndpoint> parseEndpoints(String addresses) {
     Set<RaftVoterEndpoint> endpoints = new HashSet<>();
     for (String address : addresses.split(",")) {
       int host = address.indexOf("://") + 3;

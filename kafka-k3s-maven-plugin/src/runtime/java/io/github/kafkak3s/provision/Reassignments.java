@@ -36,11 +36,14 @@ final class Reassignments {
     });
     boolean changesFactor = plan.moves().entrySet().stream()
         .anyMatch(move -> move.getKey().replicas().size() != move.getValue().size());
-    admin.alterPartitionReassignments(request, options(changesFactor)).all().get();
+    admin
+        .alterPartitionReassignments(request, createReassignmentOptions(changesFactor))
+        .all()
+        .get();
     plan.moves().forEach((partition, target) -> {
       long bytes = disks.size(partition) * plan.receiversOf(partition).size();
-      log.line("move " + partition.id() + " from " + partition.replicas() + " to " + target + ": "
-          + bytes + " bytes");
+      log.printLine("move " + partition.id() + " from " + partition.replicas() + " to " + target
+          + ": " + bytes + " bytes");
     });
   }
 
@@ -49,7 +52,8 @@ final class Reassignments {
    * 4.1, the controller then rejects a move that has too many replicas because it was planned from
    * stale metadata.
    */
-  private static AlterPartitionReassignmentsOptions options(boolean changesFactor) {
+  private static AlterPartitionReassignmentsOptions createReassignmentOptions(
+      boolean changesFactor) {
     AlterPartitionReassignmentsOptions options = new AlterPartitionReassignmentsOptions();
     try {
       return (AlterPartitionReassignmentsOptions) AlterPartitionReassignmentsOptions.class
@@ -81,7 +85,7 @@ final class Reassignments {
             .alterPartitionReassignments(Map.of(partition.id(), Optional.empty()))
             .all()
             .get();
-        log.line("cancel the copy of " + partition.id() + " to " + adding);
+        log.printLine("cancel the copy of " + partition.id() + " to " + adding);
       }
     }
   }

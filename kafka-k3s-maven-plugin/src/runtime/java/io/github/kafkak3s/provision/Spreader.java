@@ -74,13 +74,13 @@ final class Spreader {
     for (boolean withRemainders : List.of(false, true)) {
       for (String topic : topics.keySet()) {
         if (!plan.isFull()) {
-          balanceTopic(topic, load, transfer, routes(topic, inBothDirections), withRemainders);
+          balanceTopic(topic, load, transfer, buildRoutes(topic, inBothDirections), withRemainders);
         }
       }
     }
   }
 
-  private List<Route> routes(String topic, boolean inBothDirections) {
+  private List<Route> buildRoutes(String topic, boolean inBothDirections) {
     List<Route> routes = new ArrayList<>();
     for (int from : brokers) {
       for (int to : brokers) {
@@ -95,13 +95,16 @@ final class Spreader {
   /** Repeatedly transfers one partition between the two brokers whose loads differ most. */
   private void balanceTopic(
       String topic, Load load, Transfer transfer, List<Route> routes, boolean withRemainders) {
-    Comparator<Route> byGap = Comparator.<Route>comparingInt(route -> gap(load, topic, route))
-        .thenComparingInt(route -> totalGap(load, route));
+    Comparator<Route> byGap = Comparator.<Route>comparingInt(
+            route -> topicLoadDifference(load, topic, route))
+        .thenComparingInt(route -> totalLoadDifference(load, route));
     while (!plan.isFull()) {
       Optional<Route> widest = routes.stream()
           .filter(route -> route.untried.hasNext())
-          .filter(route -> gap(load, topic, route) > 1
-              || (withRemainders && gap(load, topic, route) == 1 && totalGap(load, route) > 1))
+          .filter(route -> topicLoadDifference(load, topic, route) > 1
+              || (withRemainders
+                  && topicLoadDifference(load, topic, route) == 1
+                  && totalLoadDifference(load, route) > 1))
           .max(byGap);
       if (widest.isEmpty()) {
         return;
@@ -114,11 +117,11 @@ final class Spreader {
     }
   }
 
-  private static int gap(Load load, String topic, Route route) {
-    return load.of(topic, route.from) - load.of(topic, route.to);
+  private static int topicLoadDifference(Load load, String topic, Route route) {
+    return load.countFor(topic, route.from) - load.countFor(topic, route.to);
   }
 
-  private static int totalGap(Load load, Route route) {
+  private static int totalLoadDifference(Load load, Route route) {
     return load.total(route.from) - load.total(route.to);
   }
 

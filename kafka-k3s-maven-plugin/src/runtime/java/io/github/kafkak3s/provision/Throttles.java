@@ -33,7 +33,7 @@ final class Throttles {
 
   Throttles(long bytesPerSecond, DesiredState state) {
     this.rate = Long.toString(bytesPerSecond);
-    this.declaredTopics = state.of("topic").stream()
+    this.declaredTopics = state.itemsOfKind("topic").stream()
         .filter(topic -> topic.options().containsKey(REPLICAS))
         .map(DesiredState.Item::name)
         .collect(Collectors.toSet());
@@ -65,7 +65,7 @@ final class Throttles {
     Set<ConfigResource> all = layout.partitions().stream()
         .map(partition -> partition.id().topic())
         .filter(topic -> !declaredTopics.contains(topic))
-        .map(DynamicConfigs::topic)
+        .map(DynamicConfigs::topicResource)
         .collect(Collectors.toSet());
     configs.overrides(all).forEach((topic, overrides) -> {
       if (overrides.containsKey(REPLICAS) && !overrides.containsKey(LEADER_REPLICAS)) {
@@ -89,15 +89,15 @@ final class Throttles {
             .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
             .add(partition.id().partition() + ":" + id);
         // The rate is set first and removed last, so that adopt() finds every leftover.
-        if (!brokers.contains(DynamicConfigs.broker(id))) {
-          configs.set(DynamicConfigs.broker(id), RATE, rate);
-          brokers.add(DynamicConfigs.broker(id));
+        if (!brokers.contains(DynamicConfigs.brokerResource(id))) {
+          configs.set(DynamicConfigs.brokerResource(id), RATE, rate);
+          brokers.add(DynamicConfigs.brokerResource(id));
         }
       }
     }
     copies.keySet().removeAll(declaredTopics);
     for (Map.Entry<String, List<String>> topic : copies.entrySet()) {
-      ConfigResource resource = DynamicConfigs.topic(topic.getKey());
+      ConfigResource resource = DynamicConfigs.topicResource(topic.getKey());
       topics.add(resource);
       configs.set(resource, REPLICAS, String.join(",", topic.getValue()));
     }
@@ -111,8 +111,8 @@ final class Throttles {
       throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
     for (int id : running) {
-      if (brokers.contains(DynamicConfigs.broker(id))) {
-        configs.delete(DynamicConfigs.broker(id), RATE);
+      if (brokers.contains(DynamicConfigs.brokerResource(id))) {
+        configs.delete(DynamicConfigs.brokerResource(id), RATE);
       }
     }
     brokers.clear();

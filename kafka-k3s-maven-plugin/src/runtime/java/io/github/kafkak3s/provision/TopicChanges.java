@@ -55,7 +55,7 @@ final class TopicChanges {
   }
 
   void compare(List<Item> declared) throws ExecutionException, InterruptedException {
-    Set<String> existing = existing(declared);
+    Set<String> existing = existingTopicNames(declared);
     Map<String, TopicDescription> topics =
         admin.describeTopics(existing).allTopicNames().get();
     for (Item topic : declared) {
@@ -79,21 +79,22 @@ final class TopicChanges {
 
   /** Compares only the configs of the declared topics that exist. */
   void compareConfigs(List<Item> declared) throws ExecutionException, InterruptedException {
-    compareConfigs(declared, existing(declared));
+    compareConfigs(declared, existingTopicNames(declared));
   }
 
   private void compareConfigs(List<Item> declared, Set<String> existing)
       throws ExecutionException, InterruptedException {
     Map<ConfigResource, Map<String, String>> overrides = new DynamicConfigs(admin)
-        .overrides(existing.stream().map(DynamicConfigs::topic).collect(Collectors.toList()));
+        .overrides(
+            existing.stream().map(DynamicConfigs::topicResource).collect(Collectors.toList()));
     for (Item topic : declared) {
       if (existing.contains(topic.name()) && !topic.isAbsent()) {
-        compareConfig(topic, overrides.get(DynamicConfigs.topic(topic.name())));
+        compareConfig(topic, overrides.get(DynamicConfigs.topicResource(topic.name())));
       }
     }
   }
 
-  private Set<String> existing(List<Item> declared)
+  private Set<String> existingTopicNames(List<Item> declared)
       throws ExecutionException, InterruptedException {
     Set<String> names = new TreeSet<>();
     declared.forEach(topic -> names.add(topic.name()));
@@ -146,7 +147,7 @@ final class TopicChanges {
         .keySet()
         .removeIf(key -> key.endsWith(".throttled.replicas") && !desired.containsKey(key));
     new ConfigChanges(admin, changes)
-        .compare(DynamicConfigs.topic(name), "topic " + name, desired, actual);
+        .compare(DynamicConfigs.topicResource(name), "topic " + name, desired, actual);
   }
 
   /**
@@ -161,7 +162,8 @@ final class TopicChanges {
     int desired = Integer.parseInt(options.get(REPLICAS));
     for (TopicPartitionInfo partition : topic.partitions()) {
       int actual = partition.replicas().size();
-      if (actual > desired && actual - removing(topic.name(), partition.partition()) > desired) {
+      if (actual > desired
+          && actual - countReplicasBeingRemoved(topic.name(), partition.partition()) > desired) {
         changes.refuse("Topic " + topic.name() + " has the replication factor " + actual + ", but "
             + desired + " is declared. Set replicationFactor: " + actual + ". To remove replicas,"
             + " lower it again in a later commit.");
@@ -171,7 +173,7 @@ final class TopicChanges {
   }
 
   /** Returns how many replicas of a partition a running reassignment will remove. */
-  private int removing(String topic, int partition)
+  private int countReplicasBeingRemoved(String topic, int partition)
       throws ExecutionException, InterruptedException {
     TopicPartition id = new TopicPartition(topic, partition);
     PartitionReassignment running =

@@ -8,11 +8,12 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Tracks the brokers that still have to receive their share of the replicas. <p>The desired state
- * does not contain this information: {@code added} lines remain after the move, and {@code git
- * revert} leaves no trace of a {@code drain}. So a broker is marked in Kafka itself when it is
- * added or drained, and the mark is removed once the broker has its share. The mark is a broker
- * config override that repeats Kafka's default, and so has no effect.
+ * Tracks the brokers that still have to receive their share of the replicas.
+ *
+ * <p>The desired state does not contain this information: {@code added} lines remain after the
+ * move, and {@code git revert} leaves no trace of a {@code drain}. So a broker is marked in Kafka
+ * itself when it is added or drained, and the mark is removed once the broker has its share. The
+ * mark is a broker config override that repeats Kafka's default, and so has no effect.
  */
 final class UnderfilledBrokers {
   private static final String MARK = "replica.alter.log.dirs.io.max.bytes.per.second";
@@ -34,11 +35,11 @@ final class UnderfilledBrokers {
       if (seen.contains(id)) {
         continue;
       }
-      String value = ofBrokers.get(DynamicConfigs.broker(id)).get(MARK);
+      String value = ofBrokers.get(DynamicConfigs.brokerResource(id)).get(MARK);
       boolean needsShare = goals.draining().contains(id)
           || (goals.added().contains(id) && isNearlyEmpty(id, layout));
       if (needsShare && value == null) {
-        configs.set(DynamicConfigs.broker(id), MARK, UNLIMITED);
+        configs.set(DynamicConfigs.brokerResource(id), MARK, UNLIMITED);
       }
       if ((needsShare || UNLIMITED.equals(value)) && !goals.isLeaving(id)) {
         underfilled.add(id);
@@ -65,7 +66,7 @@ final class UnderfilledBrokers {
   void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> ofBrokers)
       throws ExecutionException, InterruptedException {
     for (int id : underfilled) {
-      ConfigResource broker = DynamicConfigs.broker(id);
+      ConfigResource broker = DynamicConfigs.brokerResource(id);
       // Delete the config only if it has the marker value, because any other value is a real limit
       // that the user has set.
       if (ofBrokers.containsKey(broker)

@@ -153,8 +153,8 @@ final class UserChanges {
     options.put("sasl.mechanism", SCRAM.mechanism().mechanismName());
     options.put(
         "sasl.jaas.config",
-        "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + quoted(name)
-            + " password=" + quoted(password) + ";");
+        "org.apache.kafka.common.security.scram.ScramLoginModule required username="
+            + quoteForJaas(name) + " password=" + quoteForJaas(password) + ";");
     try (Admin user = Admin.create(options)) {
       user.describeCluster().clusterId().get();
       return true;
@@ -166,7 +166,7 @@ final class UserChanges {
     }
   }
 
-  private static String quoted(String text) {
+  private static String quoteForJaas(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
@@ -191,13 +191,13 @@ final class UserChanges {
       Double value = Double.valueOf(text);
       if (!value.equals(actual.get(quota))) {
         operations.add(new ClientQuotaAlteration.Op(quota, value));
-        differences.add(quota + "=" + text + was(actual.get(quota)));
+        differences.add(quota + "=" + text + formatPreviousValue(actual.get(quota)));
       }
     });
     new TreeMap<>(actual).forEach((quota, value) -> {
       if (!desired.containsKey(quota)) {
         operations.add(new ClientQuotaAlteration.Op(quota, null));
-        differences.add(quota + " removed" + was(value));
+        differences.add(quota + " removed" + formatPreviousValue(value));
       }
     });
     if (!operations.isEmpty()) {
@@ -210,7 +210,7 @@ final class UserChanges {
     }
   }
 
-  private static String was(Double value) {
+  private static String formatPreviousValue(Double value) {
     // Format the number without an exponent and without a trailing ".0".
     return value == null
         ? ""

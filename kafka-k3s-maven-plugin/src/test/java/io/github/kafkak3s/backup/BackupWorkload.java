@@ -74,7 +74,7 @@ public final class BackupWorkload {
   }
 
   private void write(List<String> topics) throws ExecutionException, InterruptedException {
-    Producer<String, String> plain = producer(Map.of("compression.type", "gzip"));
+    Producer<String, String> plain = createProducer(Map.of("compression.type", "gzip"));
     Producer<String, String> transactional = null;
     if (topics.contains(TRANSACTIONAL)) {
       transactional = transactionalProducer(GROUP + "-writer");
@@ -137,7 +137,7 @@ public final class BackupWorkload {
   }
 
   private void commit(Map<TopicPartition, OffsetAndMetadata> positions) {
-    try (Consumer<String, String> consumer = consumer()) {
+    try (Consumer<String, String> consumer = createConsumer()) {
       consumer.commitSync(positions);
     }
     positions.forEach(BackupWorkload::printPosition);
@@ -148,7 +148,7 @@ public final class BackupWorkload {
    * the test can check that a restored topic has none.
    */
   private void read(List<String> topics) {
-    try (Consumer<String, String> consumer = consumer()) {
+    try (Consumer<String, String> consumer = createConsumer()) {
       List<TopicPartition> partitions = new ArrayList<>();
       for (String topic : topics) {
         consumer
@@ -184,12 +184,12 @@ public final class BackupWorkload {
 
   private Producer<String, String> transactionalProducer(String id) {
     Producer<String, String> producer =
-        producer(Map.of("transactional.id", id, "transaction.timeout.ms", "900000"));
+        createProducer(Map.of("transactional.id", id, "transaction.timeout.ms", "900000"));
     producer.initTransactions();
     return producer;
   }
 
-  private Producer<String, String> producer(Map<String, String> config) {
+  private Producer<String, String> createProducer(Map<String, String> config) {
     Properties all = new Properties();
     all.putAll(client);
     all.putAll(config);
@@ -198,7 +198,7 @@ public final class BackupWorkload {
     return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
   }
 
-  private Consumer<String, String> consumer() {
+  private Consumer<String, String> createConsumer() {
     Properties all = new Properties();
     all.putAll(client);
     all.putAll(Map.of("group.id", GROUP, "enable.auto.commit", "false"));

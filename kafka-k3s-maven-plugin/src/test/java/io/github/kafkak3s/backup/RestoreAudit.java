@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param superseded the number of acknowledged records that compaction replaced with a newer record
  * @param aborted the number of records in aborted and open transactions before the backup
  * @param abortedVisible the number of records from aborted and open transactions that were read
- * back
+ *     back
  * @param positions the number of partitions in which the group had committed an offset
  * @param equalPositions the number of partitions whose committed offset and metadata were restored
  */
@@ -34,11 +34,11 @@ public record RestoreAudit(
   public static RestoreAudit of(String written, String read, List<String> topics) {
     // Drop an incomplete last line, because the writer may have been in the middle of printing it.
     String complete = written.substring(0, written.lastIndexOf('\n') + 1);
-    Set<List<String>> acknowledged = lines(complete, "acked", topics);
-    Set<List<String>> records = lines(read, "read", topics);
+    Set<List<String>> acknowledged = parseLines(complete, "acked", topics);
+    Set<List<String>> records = parseLines(read, "read", topics);
     Map<List<String>, Long> newestOffsets = new HashMap<>();
     records.forEach(record -> newestOffsets.merge(key(record), offset(record), Math::max));
-    Set<List<String>> positions = lines(complete, "position", topics);
+    Set<List<String>> positions = parseLines(complete, "position", topics);
     return new RestoreAudit(
         acknowledged.size(),
         acknowledged.stream().filter(records::contains).count(),
@@ -47,14 +47,16 @@ public record RestoreAudit(
                 && !records.contains(record)
                 && newestOffsets.getOrDefault(key(record), -1L) > offset(record))
             .count(),
-        lines(complete, "aborted", topics).size(),
+        parseLines(complete, "aborted", topics).size(),
         records.stream().filter(record -> record.get(4).startsWith("aborted")).count(),
         positions.size(),
-        lines(read, "position", topics).stream().filter(positions::contains).count());
+        parseLines(read, "position", topics).stream()
+            .filter(positions::contains)
+            .count());
   }
 
   /** Returns the fields of the lines of one kind: topic, partition, offset, and the rest. */
-  private static Set<List<String>> lines(String output, String kind, List<String> topics) {
+  private static Set<List<String>> parseLines(String output, String kind, List<String> topics) {
     return output
         .lines()
         .filter(line -> line.startsWith(kind + " "))
@@ -71,13 +73,13 @@ public record RestoreAudit(
     return Long.parseLong(record.get(2));
   }
 
-  public long lost() {
+  public long lostRecordCount() {
     return acknowledged - equal - superseded;
   }
 
   public void assertNothingLost() {
     assertTrue(acknowledged > 0 && positions > 0, this::toString);
-    assertEquals(0, lost(), this::toString);
+    assertEquals(0, lostRecordCount(), this::toString);
     assertEquals(0, abortedVisible, this::toString);
     assertEquals(positions, equalPositions, this::toString);
   }

@@ -29,7 +29,9 @@ class BadInputTest {
 
   private static void check(Path directory) throws IOException {
     Findings findings = new Findings();
-    Path base = Files.exists(directory.resolve("repeat.txt")) ? repeated(directory) : directory;
+    Path base = Files.exists(directory.resolve("repeat.txt"))
+        ? generateRepeatedInput(directory)
+        : directory;
     Optional<Compilation> compilation =
         KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings);
     String said = findings.sorted().stream().map(BadInputTest::text).collect(Collectors.joining());
@@ -38,7 +40,7 @@ class BadInputTest {
     assertTrue(compilation.isEmpty(), "a bad input gives no bundle");
   }
 
-  private static Path repeated(Path directory) throws IOException {
+  private static Path generateRepeatedInput(Path directory) throws IOException {
     String[] recipe = Files.readString(directory.resolve("repeat.txt")).split("\n", 2);
     Path made = Files.createDirectories(
         Path.of("target/bad-input").resolve(directory.getFileName()).toAbsolutePath());

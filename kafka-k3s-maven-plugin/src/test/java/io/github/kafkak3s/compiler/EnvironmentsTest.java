@@ -64,8 +64,8 @@ class EnvironmentsTest {
 
   @Test
   void selectingEnvironmentDropsOtherBundles() throws IOException {
-    Compilation dev =
-        compile("lint: {}", "prod: {}, dev: {metadata: {namespace: dev}}").only("dev");
+    Compilation dev = compile("lint: {}", "prod: {}, dev: {metadata: {namespace: dev}}")
+        .withOnlyEnvironment("dev");
     assertEquals(List.of("dev"), dev.bundles().stream().map(Bundle::directory).toList());
     assertEquals(
         List.of("dev"),

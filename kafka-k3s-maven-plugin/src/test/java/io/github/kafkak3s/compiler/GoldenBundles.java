@@ -24,22 +24,23 @@ public final class GoldenBundles {
   private GoldenBundles() {}
 
   /** Compiles a case into an in-memory output directory. */
-  public static Path deploy(String name) throws IOException {
+  public static Path compileToDirectory(String name) throws IOException {
     Path deploy = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name + "/deploy");
-    CaseFiles.replace(deploy, texts(compile(CaseFiles.group(GROUP).resolve(name))));
+    CaseFiles.replace(
+        deploy, outputFiles(compile(CaseFiles.groupDirectory(GROUP).resolve(name))));
     return deploy;
   }
 
   /** Returns the in-memory output directory of a cluster scaled from one Kafka node to three. */
-  public static Path scaledUp() throws IOException {
-    return scaledUp("kafka: {replicas: %s, storage: {size: 10Gi}}");
+  public static Path compileScaledUpCluster() throws IOException {
+    return compileScaledUpCluster("kafka: {replicas: %s, storage: {size: 10Gi}}");
   }
 
   /**
    * Returns the output directory after scaling the given pools from one to three. {@code %s} is the
    * replica count.
    */
-  public static Path scaledUp(String pools) throws IOException {
+  public static Path compileScaledUpCluster(String pools) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/grown");
     Path deploy = Files.createDirectories(project.resolve("deploy"));
     for (int nodes : List.of(1, 3)) {
@@ -57,7 +58,7 @@ public final class GoldenBundles {
       Compilation compilation = KafkaCompiler.compile(
               project, file, Optional.of(CommittedBundles.of(deploy, "deploy")), findings)
           .orElseThrow(() -> new AssertionError(findings.sorted()));
-      CaseFiles.replace(deploy, texts(compilation));
+      CaseFiles.replace(deploy, outputFiles(compilation));
     }
     return deploy;
   }
@@ -72,7 +73,7 @@ public final class GoldenBundles {
   }
 
   /** Returns the output files by relative path. */
-  static SortedMap<String, String> texts(Compilation compilation) {
+  static SortedMap<String, String> outputFiles(Compilation compilation) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (Bundle bundle : compilation.bundles()) {
       bundle.files().forEach((name, text) -> texts.put(bundle.directory() + "/" + name, text));

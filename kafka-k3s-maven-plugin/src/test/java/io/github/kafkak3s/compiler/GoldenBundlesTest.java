@@ -25,15 +25,15 @@ class GoldenBundlesTest {
   @TestFactory
   Stream<DynamicTest> bundles() throws IOException {
     SortedMap<String, String> smallest =
-        texts(CaseFiles.group(GoldenBundles.GROUP).resolve(SMALLEST));
+        texts(CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(SMALLEST));
     SortedMap<String, String> told = new TreeMap<>();
     return CaseFiles.cases(GoldenBundles.GROUP).stream()
         .map(directory -> dynamicTest(directory.getFileName().toString(), () -> {
           if (directory.endsWith(SMALLEST)) {
             Golden.check(directory.resolve("deploy"), smallest);
           } else {
-            SortedMap<String, String> entries = entries(texts(directory));
-            String patch = LinePatch.of(entries(smallest), told, entries);
+            SortedMap<String, String> entries = splitConfigMapEntries(texts(directory));
+            String patch = LinePatch.of(splitConfigMapEntries(smallest), told, entries);
             entries.forEach((name, text) -> told.put(directory.getFileName() + "/" + name, text));
             Golden.check(directory.resolve("deploy.patch"), patch);
           }
@@ -45,14 +45,14 @@ class GoldenBundlesTest {
    * next to each jar still identifies its bytes.
    */
   private static SortedMap<String, String> texts(Path directory) {
-    SortedMap<String, String> texts = GoldenBundles.texts(GoldenBundles.compile(directory));
+    SortedMap<String, String> texts = GoldenBundles.outputFiles(GoldenBundles.compile(directory));
     for (Program program : Program.values()) {
       texts.replaceAll((name, text) -> text.replace(program.jar().base64(), "BASE64"));
     }
     return texts;
   }
 
-  private static SortedMap<String, String> entries(SortedMap<String, String> texts) {
+  private static SortedMap<String, String> splitConfigMapEntries(SortedMap<String, String> texts) {
     SortedMap<String, String> entries = new TreeMap<>();
     texts.forEach((name, text) -> {
       String entry = name;

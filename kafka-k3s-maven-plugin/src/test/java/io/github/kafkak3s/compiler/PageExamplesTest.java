@@ -36,7 +36,9 @@ class PageExamplesTest {
             .map(text -> EXAMPLE.matcher(text.replace("\r\n", "\n")))
             .filter(Matcher::find)
             .map(example -> dynamicTest(
-                rule.id(), () -> check(whole(example.group(1)), example.group(2).lines()))));
+                rule.id(),
+                () ->
+                    check(addRequiredFields(example.group(1)), example.group(2).lines()))));
   }
 
   private void check(String text, Stream<String> expected) throws Exception {
@@ -56,16 +58,17 @@ class PageExamplesTest {
   }
 
   /** Adds the required fields that an example omits. */
-  private static String whole(String example) {
+  private static String addRequiredFields(String example) {
     String text = example.contains("spec:\n") ? example : example + "spec:\n";
-    text = with(text, "  nodePools:", "spec:\n", " {kafka: {replicas: 3, storage: {size: 10Gi}}}");
-    text = with(text, "  version:", "spec:\n", " 4.3.1");
-    text = with(text, "metadata:", "", " {name: kafka}");
-    text = with(text, "kind:", "", " KafkaCluster");
-    return with(text, "apiVersion:", "", " kafka-k3s/v1");
+    text = addFieldIfMissing(
+        text, "  nodePools:", "spec:\n", " {kafka: {replicas: 3, storage: {size: 10Gi}}}");
+    text = addFieldIfMissing(text, "  version:", "spec:\n", " 4.3.1");
+    text = addFieldIfMissing(text, "metadata:", "", " {name: kafka}");
+    text = addFieldIfMissing(text, "kind:", "", " KafkaCluster");
+    return addFieldIfMissing(text, "apiVersion:", "", " kafka-k3s/v1");
   }
 
-  private static String with(String text, String field, String before, String value) {
+  private static String addFieldIfMissing(String text, String field, String before, String value) {
     return ("\n" + text).contains("\n" + field)
         ? text
         : text.replaceFirst(before, before + field + value + "\n");

@@ -77,7 +77,7 @@ class PatchedVariablesTest {
               patch:
                 - {op: add, path: /spec/template/spec/%s/0/env/-, value: %s}
         """.formatted(list, variable));
-    return GoldenBundles.texts(
+    return GoldenBundles.outputFiles(
             KafkaCompiler.compile(project, file, Optional.empty(), findings).orElseThrow())
         .get("kafka/kafka-statefulset.yaml");
   }

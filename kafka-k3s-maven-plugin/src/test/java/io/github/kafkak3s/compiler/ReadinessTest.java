@@ -36,7 +36,7 @@ class ReadinessTest {
     Findings findings = new Findings();
     Compilation compilation = KafkaCompiler.compile(project, file, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
-    String set = GoldenBundles.texts(compilation).get("kafka/kafka-statefulset.yaml");
+    String set = GoldenBundles.outputFiles(compilation).get("kafka/kafka-statefulset.yaml");
     assertEquals(isByReplicas, set.contains("/tmp/readiness; echo"));
     assertEquals(isByReplicas, set.contains("-javaagent:/etc/kafka-k3s/node.jar="));
     assertEquals(isByReplicas, set.contains("minReadySeconds: 10\n"), set);

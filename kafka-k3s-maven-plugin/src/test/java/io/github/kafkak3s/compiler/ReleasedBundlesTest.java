@@ -77,11 +77,11 @@ class ReleasedBundlesTest {
           .map(directory -> directory.getFileName().toString())
           .flatMap(name -> Stream.of(Defaults.Level.values())
               .map(level -> new Released(name, level))
-              .filter(each -> Files.exists(each.checksums()) || each.isWhole()));
+              .filter(each -> Files.exists(each.checksums()) || each.isStoredInFull()));
     }
 
     Path directory() {
-      return CaseFiles.group("released").resolve(name);
+      return CaseFiles.groupDirectory("released").resolve(name);
     }
 
     Path checksums() {
@@ -92,7 +92,7 @@ class ReleasedBundlesTest {
      * Returns whether the fixture stores the full files for this defaults version, rather than only
      * checksums.
      */
-    private boolean isWhole() {
+    private boolean isStoredInFull() {
       Defaults.Level whole = switch (name) {
         case POLICY -> Defaults.Level.IN_SYNC_READINESS;
         case PATCHED, "drill" -> Defaults.Level.READINESS_AGENT;
@@ -130,10 +130,10 @@ class ReleasedBundlesTest {
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = copy(each, copy);
-          SortedMap<String, String> renewed =
-              GoldenBundles.texts(compilation(copy, committed(copy).renewed()));
+          SortedMap<String, String> renewed = GoldenBundles.outputFiles(
+              compilation(copy, readCommittedBundles(copy).adoptingCurrentDefaults()));
           renewed.remove(NOTES);
-          List<String> changed = differing(released, renewed);
+          List<String> changed = changedFiles(released, renewed);
           int level = each.level().number();
           assertEquals(level >= 3 && level <= 5, !changed.isEmpty());
           assertTrue(
@@ -153,24 +153,24 @@ class ReleasedBundlesTest {
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = copy(each, copy);
-          Defaults.Level reached = OlderDefaults.reachableFrom(each.level());
+          Defaults.Level reached = OlderDefaults.newestLevelReachableFrom(each.level());
           edit(
               copy,
               text -> text.replaceAll("(?m)^ +restart: .*\n", "")
                   .replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
           Compilation next = compilation(copy);
           Findings breaking = new Findings();
-          Transitions.compare(committed(copy), next.bundles(), Set.of(), breaking);
+          Transitions.compare(readCommittedBundles(copy), next.bundles(), Set.of(), breaking);
           assertFalse(breaking.hasErrors(), () -> breaking.sorted().toString());
-          SortedMap<String, String> moved = GoldenBundles.texts(next);
+          SortedMap<String, String> moved = GoldenBundles.outputFiles(next);
           String notes = moved.remove(NOTES);
           assertEquals(
-              environments(copy),
+              countEnvironments(copy),
               notes
                   .lines()
                   .filter(line -> line.contains(each.level().changesUpTo(reached)))
                   .count());
-          assertEquals(statefulSets(moved), atLevel(moved, reached));
+          assertEquals(statefulSets(moved), countWithDefaultsVersion(moved, reached));
           // Pods that have not restarted yet still need the readiness script.
           released.forEach((name, text) ->
               assertTrue(!text.contains(SCRIPT) || moved.get(name).contains(SCRIPT), name));
@@ -186,7 +186,7 @@ class ReleasedBundlesTest {
     SortedMap<String, String> before = copy("dedicated");
     edit(project, text -> text.replace("size: 20Gi}", "size: 20Gi}, heap: 400m"));
     SortedMap<String, String> after = compile(project);
-    assertEquals(List.of("orders/orders-brokers-statefulset.yaml"), differing(before, after));
+    assertEquals(List.of("orders/orders-brokers-statefulset.yaml"), changedFiles(before, after));
     assertEquals(0, countWithNewestDefaults(after));
   }
 
@@ -259,7 +259,7 @@ class ReleasedBundlesTest {
         copy(new Released("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
     edit(project, text -> text.replace("partitions: 12", "partitions: 24"));
     String deletion = Transitions.compare(
-            committed(project), compilation(project).bundles(), Set.of(), new Findings())
+            readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings())
         .deletions()
         .get("orders");
     assertTrue(deletion.startsWith("kubectl -n orders delete "), deletion);
@@ -278,7 +278,7 @@ class ReleasedBundlesTest {
     assertEquals(after, compile(project));
     edit(project, text -> text.replace("partitions: 24", "partitions: 48"));
     BundleChanges later = Transitions.compare(
-        committed(project), compilation(project).bundles(), Set.of(), new Findings());
+        readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings());
     assertTrue(
         later.steps().get("orders").stream()
             .anyMatch(step -> step.what().contains("delete job -l kafka-k3s/cluster=orders")),
@@ -317,8 +317,8 @@ class ReleasedBundlesTest {
                   path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/1
         """;
     edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n" + patch));
-    SortedMap<String, String> kept = GoldenBundles.texts(
-        compilation(project, committed(project).accepting(Map.of("kafka", "KK9501"))));
+    SortedMap<String, String> kept = GoldenBundles.outputFiles(compilation(
+        project, readCommittedBundles(project).withAcceptedChanges(Map.of("kafka", "KK9501"))));
     assertEquals(0, countWithNewestDefaults(kept));
     assertTrue(kept.get(NOTES).contains("newer defaults would come with this change"));
     assertTrue(kept.get("kafka/kafka-statefulset.yaml").contains("kafka-k3s/accepted: KK9501"));
@@ -348,7 +348,7 @@ class ReleasedBundlesTest {
         """;
     edit(project, text -> text + patch);
     SortedMap<String, String> after = compile(project);
-    assertEquals(1, atLevel(after, Defaults.Level.READINESS_AGENT));
+    assertEquals(1, countWithDefaultsVersion(after, Defaults.Level.READINESS_AGENT));
     assertTrue(after.get(NOTES).contains("Kafka finds no config"), after.get(NOTES));
   }
 
@@ -395,7 +395,7 @@ class ReleasedBundlesTest {
             "kafka/kafka-provision-configmap.yaml",
             "kafka/kafka-provision-deployment.yaml",
             "kafka/kafka-provision-program-configmap.yaml"),
-        differing(before, after));
+        changedFiles(before, after));
     assertTrue(after
         .get("kafka/kafka-provision-program-configmap.yaml")
         .contains(Program.PROVISION.jar().sha256()));
@@ -418,7 +418,10 @@ class ReleasedBundlesTest {
   private static List<String> messages(Path directory) {
     Findings findings = new Findings();
     KafkaCompiler.compile(
-        directory, directory.resolve("kafka.yaml"), Optional.of(committed(directory)), findings);
+        directory,
+        directory.resolve("kafka.yaml"),
+        Optional.of(readCommittedBundles(directory)),
+        findings);
     return findings.sorted().stream().map(Finding::message).toList();
   }
 
@@ -443,10 +446,10 @@ class ReleasedBundlesTest {
   /** Writes a project as it was released, and returns the files in its deploy/ directory. */
   private static SortedMap<String, String> copy(Released released, Path directory)
       throws IOException {
-    CaseFiles.replace(directory, CaseFiles.texts(released.directory()));
+    CaseFiles.replace(directory, CaseFiles.readFiles(released.directory()));
     if (Files.exists(released.checksums())) {
       String expected = Files.readString(released.checksums());
-      Map<String, String> committed = CaseFiles.texts(directory.resolve("deploy"));
+      Map<String, String> committed = CaseFiles.readFiles(directory.resolve("deploy"));
       committed.putAll(statefulSets(expected, released.level()));
       committed.putAll(configMaps(expected, released.level()));
       committed.putAll(ReleasedProvisioners.files(
@@ -463,7 +466,7 @@ class ReleasedBundlesTest {
       assertEquals(expected, found.toString());
       CaseFiles.replace(directory.resolve("deploy"), texts);
     }
-    return CaseFiles.texts(directory.resolve("deploy"));
+    return CaseFiles.readFiles(directory.resolve("deploy"));
   }
 
   /**
@@ -500,15 +503,15 @@ class ReleasedBundlesTest {
   }
 
   private static SortedMap<String, String> compile(Path directory) {
-    return GoldenBundles.texts(compilation(directory));
+    return GoldenBundles.outputFiles(compilation(directory));
   }
 
-  private static CommittedBundles committed(Path directory) {
+  private static CommittedBundles readCommittedBundles(Path directory) {
     return CommittedBundles.of(directory.resolve("deploy"), "deploy");
   }
 
   private static Compilation compilation(Path directory) {
-    return compilation(directory, committed(directory));
+    return compilation(directory, readCommittedBundles(directory));
   }
 
   private static Compilation compilation(Path directory, CommittedBundles committed) {
@@ -523,14 +526,14 @@ class ReleasedBundlesTest {
     return compilation.orElseThrow();
   }
 
-  private static List<String> differing(Map<String, String> before, Map<String, String> after) {
+  private static List<String> changedFiles(Map<String, String> before, Map<String, String> after) {
     assertEquals(before.keySet(), after.keySet());
     return before.keySet().stream()
         .filter(name -> !before.get(name).equals(after.get(name)))
         .toList();
   }
 
-  private static long environments(Path directory) throws IOException {
+  private static long countEnvironments(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory.resolve("deploy"))) {
       return entries.filter(Files::isDirectory).count();
     }
@@ -543,10 +546,10 @@ class ReleasedBundlesTest {
   }
 
   private static long countWithNewestDefaults(Map<String, String> texts) {
-    return atLevel(texts, Defaults.Level.newest());
+    return countWithDefaultsVersion(texts, Defaults.Level.newest());
   }
 
-  private static long atLevel(Map<String, String> texts, Defaults.Level level) {
+  private static long countWithDefaultsVersion(Map<String, String> texts, Defaults.Level level) {
     String annotation = ANNOTATION + level.number() + "\"\n";
     return new TreeMap<>(texts)
         .values().stream().filter(text -> text.contains(annotation)).count();

@@ -23,7 +23,7 @@ final class ReleasedProvisioners {
   /** Returns the provisioner's files for each cluster of a kafka.yaml, by path below deploy/. */
   static Map<String, String> files(String kafkaYaml, Level level) throws IOException {
     Defaults defaults = new Defaults(level, level);
-    defaults = defaults.keeping(
+    defaults = defaults.withProvisionerAndJars(
         defaults.hasProvisionJob() ? Provisioner.JOB : Provisioner.INIT_CONTAINER,
         Map.of(Program.PROVISION, Program.Jar.of(Base64.getDecoder().decode(provisionJar(level)))));
     Map<String, String> files = new TreeMap<>();
@@ -64,6 +64,6 @@ final class ReleasedProvisioners {
   }
 
   private static String read(String file) throws IOException {
-    return Files.readString(CaseFiles.group("released").resolve(file));
+    return Files.readString(CaseFiles.groupDirectory("released").resolve(file));
   }
 }

@@ -98,8 +98,8 @@ class ReplicaMovesTest {
   }
 
   /**
-   * Generates the bundle twice and asserts that the second run changes nothing, as the {@code
-   * check} goal would. Returns the replica move lines of the provisioner's state file.
+   * Generates the bundle twice and asserts that the second run changes nothing, as the
+   * {@code check} goal would. Returns the replica move lines of the provisioner's state file.
    */
   private List<String> commit(String ending) throws IOException {
     Files.writeString(project.resolve("kafka.yaml"), KAFKA_YAML + ending);

@@ -35,31 +35,32 @@ class SameBytesTest {
   private static void check(Path directory) throws IOException {
     String text = Files.readString(directory.resolve("kafka.yaml"));
     Map<String, String> expected = files(directory);
-    assertEquals(expected, compiled(directory, text), "two runs");
-    assertEquals(expected, compiled(directory, text.replace("\n", "\r\n")), "CR LF");
-    assertEquals(expected, compiled(directory, "\uFEFF" + text), "byte order mark");
+    assertEquals(expected, compileText(directory, text), "two runs");
+    assertEquals(expected, compileText(directory, text.replace("\n", "\r\n")), "CR LF");
+    assertEquals(expected, compileText(directory, "\uFEFF" + text), "byte order mark");
     for (int seed = 0; seed < SHUFFLES; seed++) {
-      assertEquals(expected, compiled(directory, shuffled(text, seed)), "order of keys " + seed);
+      assertEquals(
+          expected, compileText(directory, shuffleKeys(text, seed)), "order of keys " + seed);
     }
   }
 
-  private static Map<String, String> compiled(Path directory, String text) throws IOException {
+  private static Map<String, String> compileText(Path directory, String text) throws IOException {
     Path copy = Files.createDirectories(
             Path.of("target/same-bytes").resolve(directory.getFileName()))
         .toAbsolutePath();
-    CaseFiles.replace(copy.resolve("k8s"), CaseFiles.texts(directory.resolve("k8s")));
+    CaseFiles.replace(copy.resolve("k8s"), CaseFiles.readFiles(directory.resolve("k8s")));
     Files.write(copy.resolve("kafka.yaml"), text.getBytes(StandardCharsets.UTF_8));
     return files(copy);
   }
 
   /** Returns the output files without the notes, whose order follows kafka.yaml. */
   private static Map<String, String> files(Path directory) throws IOException {
-    Map<String, String> files = GoldenBundles.texts(GoldenBundles.compile(directory));
+    Map<String, String> files = GoldenBundles.outputFiles(GoldenBundles.compile(directory));
     files.remove("notes.txt");
     return files;
   }
 
-  private static String shuffled(String text, int seed) {
+  private static String shuffleKeys(String text, int seed) {
     Findings findings = new Findings();
     Object tree = YamlReader.readOne("kafka.yaml", text, YamlLimits.LANGUAGE, findings)
         .map(YamlTrees::of)

@@ -83,7 +83,8 @@ class SourceMapTest {
   }
 
   /** Returns the kafka.yaml text from a value's source location to the end of the line. */
-  private static String at(String text, String field, String about, SourceMap.Value value) {
+  private static String sourceTextOf(
+      String text, String field, String about, SourceMap.Value value) {
     Place place = new SourceMap(read(text)).of(field, about, value);
     String line = text.lines().toList().get(place.line() - 1);
     return line.substring(place.column() - 1);
@@ -101,17 +102,18 @@ class SourceMapTest {
     String name = "kafka-provision-0123abcdef";
     assertEquals(
         "topics: {orders: {}}",
-        at(text, "", "", new SourceMap.Value("Job", name, "/spec/backoffLimit", "10")));
+        sourceTextOf(text, "", "", new SourceMap.Value("Job", name, "/spec/backoffLimit", "10")));
     assertEquals(
         "topics: {orders: {}}",
-        at(
+        sourceTextOf(
             text,
             "",
             "",
             new SourceMap.Value("Deployment", "kafka-provision", "/spec/replicas", "")));
     assertEquals(
         "{op: add, path: /spec/template/spec/hostNetwork, value: true}",
-        at(text, "", "", new SourceMap.Value("Job", name, "/spec/template/spec/hostNetwork", "")));
+        sourceTextOf(
+            text, "", "", new SourceMap.Value("Job", name, "/spec/template/spec/hostNetwork", "")));
   }
 
   @ParameterizedTest
@@ -133,8 +135,8 @@ class SourceMapTest {
           users: {web: {reads: [orders]}}
           metrics: {}
         """;
-    String found =
-        at(text, "", "", new SourceMap.Value(kind, name, pointer, line == null ? "" : line));
+    String found = sourceTextOf(
+        text, "", "", new SourceMap.Value(kind, name, pointer, line == null ? "" : line));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -172,8 +174,8 @@ class SourceMapTest {
       /metadata/annotations | metadata:
       """)
   void mapsStatefulSetValues(String pointer, String expected) {
-    String found =
-        at(WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
+    String found = sourceTextOf(
+        WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
     assertEquals(expected, found.substring(0, Math.min(expected.length(), found.length())));
   }
 
@@ -185,8 +187,8 @@ class SourceMapTest {
       """)
   void mapsCommandArguments(String text, String expected) {
     String pointer = "/spec/template/spec/containers/0/command/3";
-    String found =
-        at(WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
+    String found = sourceTextOf(
+        WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -207,19 +209,20 @@ class SourceMapTest {
   void mapsKafkaProperties(String line, String expected) {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
-    assertEquals(expected, at(WRITTEN, "", "", value).substring(0, expected.length()));
+    assertEquals(expected, sourceTextOf(WRITTEN, "", "", value).substring(0, expected.length()));
   }
 
   @Test
   void mapsOmittedPropertyToEnclosingSection() {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
-    assertEquals("kafka: {replicas: 3, storage: {size: 10Gi}}", at(SMALL, "", "", value));
-    assertEquals("spec:", at(SMALL, "", "log.retention.bytes", value));
+    assertEquals("kafka: {replicas: 3, storage: {size: 10Gi}}", sourceTextOf(SMALL, "", "", value));
+    assertEquals("spec:", sourceTextOf(SMALL, "", "log.retention.bytes", value));
     SourceMap.Value of =
         new SourceMap.Value("ConfigMap", "shop-brokers-config", value.pointer(), "");
-    assertEquals("log.segment.bytes: 134217728", at(WRITTEN, "", "log.segment.bytes", of));
-    assertEquals("num.partitions: 3", at(WRITTEN, "", "num.partitions", of));
+    assertEquals(
+        "log.segment.bytes: 134217728", sourceTextOf(WRITTEN, "", "log.segment.bytes", of));
+    assertEquals("num.partitions: 3", sourceTextOf(WRITTEN, "", "num.partitions", of));
   }
 
   @Test
@@ -230,9 +233,11 @@ class SourceMapTest {
         List.of("Service", "listeners:"),
         List.of("Namespace", "namespace: {create"),
         List.of("ServiceAccount", "spec:"))) {
-      String found = at(WRITTEN, "", "", new SourceMap.Value(each.get(0), "shop", "/spec", ""));
+      String found =
+          sourceTextOf(WRITTEN, "", "", new SourceMap.Value(each.get(0), "shop", "/spec", ""));
       assertEquals(each.get(1), found.substring(0, each.get(1).length()));
-      String small = at(SMALL, "", "", new SourceMap.Value(each.get(0), "kafka", "/spec", ""));
+      String small =
+          sourceTextOf(SMALL, "", "", new SourceMap.Value(each.get(0), "kafka", "/spec", ""));
       assertEquals("spec:", small);
     }
   }
@@ -241,9 +246,10 @@ class SourceMapTest {
   void usesFieldRequestedByRule() {
     SourceMap.Value replicas =
         new SourceMap.Value("StatefulSet", "shop-brokers", "/spec/replicas", "4");
-    assertEquals("roles: [broker]", at(WRITTEN, "roles", "", replicas));
-    assertEquals("podDisruptionBudget: 1", at(WRITTEN, "podDisruptionBudget", "", replicas));
-    assertEquals("listeners:", at(WRITTEN, "listeners", "", replicas));
-    assertEquals("spec:", at(WRITTEN, "metrics", "", replicas));
+    assertEquals("roles: [broker]", sourceTextOf(WRITTEN, "roles", "", replicas));
+    assertEquals(
+        "podDisruptionBudget: 1", sourceTextOf(WRITTEN, "podDisruptionBudget", "", replicas));
+    assertEquals("listeners:", sourceTextOf(WRITTEN, "listeners", "", replicas));
+    assertEquals("spec:", sourceTextOf(WRITTEN, "metrics", "", replicas));
   }
 }

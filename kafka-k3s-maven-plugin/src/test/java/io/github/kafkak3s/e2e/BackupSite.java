@@ -103,7 +103,7 @@ final class BackupSite {
     String script = CaseFiles.repository().resolve("tools/lab/backup-images").toString();
     Command.Result images = project().start(List.of(script)).finish();
     assumeTrue(images.status() != IMAGES_UNAVAILABLE, images::toString);
-    images.orFail();
+    images.outputOrFail();
     Namespace storage = testCluster.createNamespace("s3");
     project().write("s3.yaml", S3_SERVER);
     storage.kubectl("create", "-f", "s3.yaml");

@@ -49,7 +49,7 @@ final class CertManagerCluster {
         .replace("name: self-signed", "name: " + issuer() + "-root");
     testCluster.project().write(ISSUERS, manifests);
     hasIssuers = true;
-    testCluster.project().sh("kubectl create -f " + ISSUERS).orFail();
+    testCluster.project().sh("kubectl create -f " + ISSUERS).outputOrFail();
   }
 
   void deleteIssuers() {
@@ -57,8 +57,8 @@ final class CertManagerCluster {
       testCluster
           .project()
           .sh("kubectl delete --ignore-not-found -f " + ISSUERS)
-          .orFail();
-      inCertManager("delete secret --ignore-not-found " + issuer());
+          .outputOrFail();
+      kubectlInCertManager("delete secret --ignore-not-found " + issuer());
     }
   }
 
@@ -120,9 +120,10 @@ final class CertManagerCluster {
    */
   void renewCa(String patch) {
     String revision = "get certificate " + issuer() + " -o jsonpath={.status.revision}";
-    String before = inCertManager(revision);
-    inCertManager("patch certificate " + issuer() + " --type=merge -p '{\"spec\": " + patch + "}'");
-    Wait.until("the CA is renewed", () -> !inCertManager(revision).equals(before));
+    String before = kubectlInCertManager(revision);
+    kubectlInCertManager(
+        "patch certificate " + issuer() + " --type=merge -p '{\"spec\": " + patch + "}'");
+    Wait.until("the CA is renewed", () -> !kubectlInCertManager(revision).equals(before));
     String state = certificateState();
     testCluster.namespace().kubectl("delete", "secret", "kafka-tls");
     Wait.until("the broker uses the new certificate", () -> {
@@ -157,8 +158,8 @@ final class CertManagerCluster {
         "exec 3<>/dev/tcp/" + host + "/" + port);
   }
 
-  private String inCertManager(String arguments) {
-    return testCluster.project().sh("kubectl -n cert-manager " + arguments).orFail();
+  private String kubectlInCertManager(String arguments) {
+    return testCluster.project().sh("kubectl -n cert-manager " + arguments).outputOrFail();
   }
 
   /** Returns the first code block after a heading of docs/cert-manager.md. */

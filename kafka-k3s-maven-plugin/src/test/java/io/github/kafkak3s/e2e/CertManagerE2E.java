@@ -72,6 +72,6 @@ class CertManagerE2E {
     testCluster
         .project()
         .sh(cluster.commandsAfter("## Passwords, tokens or no authentication"))
-        .orFail();
+        .outputOrFail();
   }
 }

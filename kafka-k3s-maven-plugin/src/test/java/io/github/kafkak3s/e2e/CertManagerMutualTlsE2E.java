@@ -71,6 +71,6 @@ class CertManagerMutualTlsE2E {
   }
 
   private static void applyUsers() {
-    testCluster.project().sh(cluster.commandsAfter("## Mutual TLS")).orFail();
+    testCluster.project().sh(cluster.commandsAfter("## Mutual TLS")).outputOrFail();
   }
 }

@@ -58,7 +58,7 @@ public final class ClientProgram {
       connection.load(file);
     }
     ClientProgram client = new ClientProgram(connection);
-    Thread answers = new Thread(client::answer);
+    Thread answers = new Thread(client::answerCountRequests);
     answers.setDaemon(true);
     answers.start();
     while (true) {
@@ -76,7 +76,7 @@ public final class ClientProgram {
    * retries with a new producer.
    */
   private void produce() throws InterruptedException {
-    Properties options = options(
+    Properties options = optionsWith(
         Map.of("acks", "all", "delivery.timeout.ms", "3600000", "metadata.max.age.ms", "30000"));
     KafkaProducer<String, String> producer =
         new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
@@ -87,7 +87,7 @@ public final class ClientProgram {
         sent = number;
         producer.send(
             new ProducerRecord<>(TOPIC, number % PARTITIONS, key, Integer.toString(number)),
-            (metadata, error) -> completed(number, error));
+            (metadata, error) -> recordSendResult(number, error));
         Thread.sleep(50);
       }
     } finally {
@@ -95,7 +95,7 @@ public final class ClientProgram {
     }
   }
 
-  private synchronized void completed(int number, Exception error) {
+  private synchronized void recordSendResult(int number, Exception error) {
     if (error != null) {
       if (!isProducerBroken) {
         log("record " + number + " failed: " + error);
@@ -114,7 +114,7 @@ public final class ClientProgram {
     acknowledged.set(number);
   }
 
-  private void answer() {
+  private void answerCountRequests() {
     try {
       for (int question = 1; ; question++) {
         while (!Files.exists(Path.of("/tmp/question-" + question))) {
@@ -173,7 +173,7 @@ public final class ClientProgram {
 
   /** Returns the sequence numbers of this client's records in the topic. */
   private BitSet read() {
-    Properties options = options(Map.of("auto.offset.reset", "earliest"));
+    Properties options = optionsWith(Map.of("auto.offset.reset", "earliest"));
     options.remove("group.id");
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(options, new StringDeserializer(), new StringDeserializer())) {
@@ -199,7 +199,7 @@ public final class ClientProgram {
     }
   }
 
-  private Properties options(Map<String, String> more) {
+  private Properties optionsWith(Map<String, String> more) {
     Properties options = new Properties();
     options.putAll(connection);
     options.putAll(more);

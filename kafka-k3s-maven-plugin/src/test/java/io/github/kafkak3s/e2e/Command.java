@@ -19,7 +19,7 @@ final class Command implements AutoCloseable {
     /**
      * Returns the standard output, or fails with the full output if the exit status is not zero.
      */
-    String orFail() {
+    String outputOrFail() {
       if (status != 0) {
         throw new AssertionError(toString());
       }

@@ -48,7 +48,7 @@ class DisasterRecoveryE2E {
       testCluster
           .project()
           .write("password.yaml", testCluster.project().read(BackupSite.PASSWORD_FILE));
-      testCluster.project().sh("rm -r target").orFail();
+      testCluster.project().sh("rm -r target").outputOrFail();
       namespace.delete();
       testCluster.project().add("restore: {before: %s}".formatted(before));
       testCluster.project().mvn("generate");
@@ -59,7 +59,7 @@ class DisasterRecoveryE2E {
       testCluster
           .project()
           .sh("kubectl create -f target/kafka-k3s/secrets/kafka -f password.yaml")
-          .orFail();
+          .outputOrFail();
       site.createStorageSecret();
       Wait.until("the restore has created a topic", () -> restoreLog().contains("Replicating"));
       String log = restoreLog();

@@ -41,7 +41,7 @@ class GrowthE2E {
       testCluster.startPlaintextClient();
     });
     testCluster.runScenario("one node becomes three", Restarts.of("kafka-0"), () -> {
-      testCluster.project().sh("cp -R deploy/kafka one-node").orFail();
+      testCluster.project().sh("cp -R deploy/kafka one-node").outputOrFail();
       testCluster.project().edit("replicas: 1", "replicas: 3");
       testCluster.deploy();
     });
@@ -91,7 +91,7 @@ class GrowthE2E {
                     TransactionProgram.class.getName(),
                     "target/kafka-k3s/forward/client.properties"))
                 .finish()
-                .orFail();
+                .outputOrFail();
             assertTrue(
                 read.contains(
                     "Kafka " + TestCluster.KAFKA + " read [committed-0, committed-1, committed-2]"),
@@ -127,13 +127,13 @@ class GrowthE2E {
                   .kubectl("logs", "kafka-0", "-c", "format")
                   .contains("waits until the others have a leader"));
           Runbook page = Runbook.of("docs/replace-a-disk.md");
-          String state = run(page.block("quorum-state", "kafka-0", remaining));
+          String state = run(page.findBlock("quorum-state", "kafka-0", remaining));
           assertTrue(state.matches("(?s).*\"leaderId\":(-1|" + leader + "),.*"), state);
-          run(page.block("touch ", "kafka-1", "kafka-0"));
-          String ask = page.block("sent a voter key", "kafka-1", "kafka-0");
+          run(page.findBlock("touch ", "kafka-1", "kafka-0"));
+          String ask = page.findBlock("sent a voter key", "kafka-1", "kafka-0");
           Wait.until("the log of kafka-0 names its lost disk", () -> !run(ask).isEmpty());
           String id = run(ask).replaceAll("(?s).*directoryId=([^)]+).*", "$1");
-          run(page.block("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
+          run(page.findBlock("sed -i", "kafka-1", "kafka-0", "DIRECTORY_ID", id));
           testCluster.awaitStatus();
         });
   }
@@ -141,7 +141,7 @@ class GrowthE2E {
   /** Runs a runbook command block in the test's namespace. */
   private static String run(String block) {
     String own = block.replace("-n kafka ", "-n " + testCluster.namespace().name() + " ");
-    return testCluster.project().sh("set -e\n" + own).orFail();
+    return testCluster.project().sh("set -e\n" + own).outputOrFail();
   }
 
   /** Returns the first of three consecutive free ports, below the ephemeral port range. */

@@ -70,7 +70,7 @@ final class Issuer {
         .sh(kubectl + " create secret generic " + name + " --type=kubernetes.io/tls"
             + " --from-file=" + directory + " --dry-run=client -o yaml | " + kubectl
             + " apply --server-side --force-conflicts -f -")
-        .orFail();
+        .outputOrFail();
     // Annotating the pods makes the kubelet refresh the volume immediately, not after a minute or
     // two.
     testCluster

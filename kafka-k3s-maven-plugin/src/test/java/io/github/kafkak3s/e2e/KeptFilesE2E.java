@@ -25,7 +25,7 @@ class KeptFilesE2E {
   void deploysReleasedBundleWithPatch() {
     testCluster.runScenario(
         "first apply of a released bundle with a patch", Restarts.none(), () -> {
-          CaseFiles.texts(CaseFiles.group("released").resolve("patched-variable"))
+          CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve("patched-variable"))
               .forEach((file, text) -> testCluster
                   .project()
                   .write(
@@ -66,12 +66,12 @@ class KeptFilesE2E {
           testCluster.namespace().kubectl("patch", "statefulset", "kafka", "-p", partition);
           testCluster.namespace().kubectl("annotate", "pod", "kafka-0", "drill=refresh-volumes");
           Wait.until(
-              "kafka-2 is ready with TLS", () -> state("kafka-2").equals("kafka-tls 0 true"));
-          String uid = field("kafka-0", "{.metadata.uid}");
+              "kafka-2 is ready with TLS", () -> podState("kafka-2").equals("kafka-tls 0 true"));
+          String uid = readPodField("kafka-0", "{.metadata.uid}");
           testCluster.namespace().exec("kafka-0", "kafka", "kill 1");
           Wait.until(
-              "kafka-0 is ready again without TLS", () -> state("kafka-0").equals("1 true"));
-          assertEquals(uid, field("kafka-0", "{.metadata.uid}"));
+              "kafka-0 is ready again without TLS", () -> podState("kafka-0").equals("1 true"));
+          assertEquals(uid, readPodField("kafka-0", "{.metadata.uid}"));
           testCluster.apply();
         });
   }
@@ -107,15 +107,15 @@ class KeptFilesE2E {
   }
 
   /** Returns a pod's mounted Secret, restart count and readiness. */
-  private static String state(String pod) {
+  private static String podState(String pod) {
     String container = ".status.containerStatuses[0]";
-    return field(
+    return readPodField(
         pod,
         "{.spec.volumes[*].secret.secretName} {%1$s.restartCount} {%1$s.ready}"
             .formatted(container));
   }
 
-  private static String field(String pod, String path) {
+  private static String readPodField(String pod, String path) {
     return testCluster
         .namespace()
         .kubectl("get", "pod", pod, "-o", "jsonpath=" + path)

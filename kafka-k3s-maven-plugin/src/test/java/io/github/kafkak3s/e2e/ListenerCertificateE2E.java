@@ -49,11 +49,11 @@ class ListenerCertificateE2E {
           """.formatted(TestCluster.KAFKA, TestCluster.SMALL, EXTERNAL, HOST));
           testCluster.deploy();
           testCluster.applySecrets();
-          String issued = issue();
+          String issued = issueCertificate();
           testCluster.startClient(testCluster.namespace(), "kafka-user-shop");
           testCluster.awaitRollout();
-          assertEquals(issued, served(EXTERNAL));
-          assertNotEquals(issued, served(INTERNAL));
+          assertEquals(issued, servedCertificate(EXTERNAL));
+          assertNotEquals(issued, servedCertificate(INTERNAL));
         });
   }
 
@@ -62,18 +62,20 @@ class ListenerCertificateE2E {
   void reloadsRenewedListenerCertificateWithoutRestart() {
     testCluster.runScenario(
         "the external listener's certificate is renewed", Restarts.none(), () -> {
-          String internal = served(INTERNAL);
-          String issued = issue();
-          Wait.until("the listener has the new certificate", () -> issued.equals(served(EXTERNAL)));
-          assertEquals(internal, served(INTERNAL));
+          String internal = servedCertificate(INTERNAL);
+          String issued = issueCertificate();
+          Wait.until(
+              "the listener has the new certificate",
+              () -> issued.equals(servedCertificate(EXTERNAL)));
+          assertEquals(internal, servedCertificate(INTERNAL));
         });
   }
 
   /**
    * Writes the Secret without {@code ca.crt}, as a public issuer does, and returns the certificate.
    */
-  private static String issue() throws GeneralSecurityException {
-    Identity identity = Authority.lasting("public")
+  private static String issueCertificate() throws GeneralSecurityException {
+    Identity identity = Authority.createForCluster("public")
         .issue(new X500Principal("CN=" + HOST), List.of(HOST), List.of());
     testCluster.project().write("public/tls.crt", identity.chainPem());
     testCluster.project().write("public/tls.key", identity.keyPem(Optional.empty()));
@@ -82,7 +84,7 @@ class ListenerCertificateE2E {
   }
 
   /** Returns the certificate that the broker presents to a new connection on a port. */
-  private static String served(int port) {
+  private static String servedCertificate(int port) {
     String command = "keytool -J-Xmx32m -printcert -rfc -sslserver localhost:" + port;
     return firstCertificate(testCluster.namespace().exec("kafka-0", "kafka", command));
   }

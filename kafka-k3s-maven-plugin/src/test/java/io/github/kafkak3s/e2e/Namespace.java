@@ -38,7 +38,7 @@ final class Namespace {
 
   /** Runs kubectl, which must succeed, and returns its standard output. */
   String kubectl(String... arguments) {
-    return tryKubectl(arguments).orFail();
+    return tryKubectl(arguments).outputOrFail();
   }
 
   /** Runs kubectl, which may fail. */
@@ -93,7 +93,7 @@ final class Namespace {
   void delete() {
     Wait.until("the API server accepts the deletion of namespace " + name, () -> {
       removeFinalizersOfPolicy();
-      kubectl("delete", POLICY, policy(), "--ignore-not-found", "--wait=false");
+      kubectl("delete", POLICY, policyName(), "--ignore-not-found", "--wait=false");
       kubectl("delete", "namespace", name, "--ignore-not-found", "--wait=false");
       // Without a quorum, brokers would spend their whole grace period attempting a controlled
       // shutdown.
@@ -108,10 +108,15 @@ final class Namespace {
    */
   Command.Result removeFinalizersOfPolicy() {
     return tryKubectl(
-        "patch", POLICY, policy(), "--type=merge", "-p", "{\"metadata\":{\"finalizers\":null}}");
+        "patch",
+        POLICY,
+        policyName(),
+        "--type=merge",
+        "-p",
+        "{\"metadata\":{\"finalizers\":null}}");
   }
 
-  private String policy() {
+  private String policyName() {
     return "kafka-k3s." + name + ".kafka";
   }
 

@@ -57,7 +57,7 @@ final class Project {
    * project.
    */
   void copyReleased(String name) throws IOException {
-    CaseFiles.texts(CaseFiles.group("released").resolve(name)).forEach(this::write);
+    CaseFiles.readFiles(CaseFiles.groupDirectory("released").resolve(name)).forEach(this::write);
   }
 
   /** Replaces text in kafka.yaml. */
@@ -74,7 +74,7 @@ final class Project {
 
   /** Runs a goal of the freshly built plugin and returns its log. */
   String mvn(String goal, String... options) {
-    return startMvn(goal, options).finish().orFail();
+    return startMvn(goal, options).finish().outputOrFail();
   }
 
   /** Starts a goal without waiting, for goals that may fail or that run until stopped. */

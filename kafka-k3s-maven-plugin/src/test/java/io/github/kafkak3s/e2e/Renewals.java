@@ -54,7 +54,7 @@ final class Renewals {
             Wait.until(
                 "the first certificate has expired",
                 () -> Instant.now().isAfter(first.getNotAfter().toInstant()));
-            awaitUse();
+            awaitCertificateInUse();
             System.out.println(
                 issuer.serialNumbers().size() + " certificates of " + Issuer.LIFETIME + " so far");
           });
@@ -83,20 +83,23 @@ final class Renewals {
     testCluster
         .project()
         .sh("kubectl apply -f deploy/kafka/kafka-namespace.yaml")
-        .orFail();
+        .outputOrFail();
     testCluster.applySecrets();
-    authority = Authority.read(secret("kafka-ca", "tls\\.crt"), secret("kafka-ca", "tls\\.key"));
-    second = Authority.lasting("second");
-    trusted = Identity.pem(authority.certificate());
+    authority = Authority.read(
+        readSecretValue("kafka-ca", "tls\\.crt"), readSecretValue("kafka-ca", "tls\\.key"));
+    second = Authority.createForCluster("second");
+    trusted = Identity.toPem(authority.certificate());
     issuer = new Issuer(
-        testCluster, Identity.certificates(secret("kafka-tls", "tls\\.crt")).get(0));
+        testCluster,
+        Identity.parseCertificates(readSecretValue("kafka-tls", "tls\\.crt")).get(0));
     first = issuer.issue(authority, Issuer.LIFETIME, trusted);
     timer.schedule(new Renewal(), 0, 2000);
     testCluster.apply();
-    Issuer.startClient(testCluster, secret("kafka-user-shop", "client\\.properties"), bothCasPem());
+    Issuer.startClient(
+        testCluster, readSecretValue("kafka-user-shop", "client\\.properties"), bothCasPem());
     testCluster.awaitRollout();
     // Issue another certificate now, so that it is at least as new as any that a pod started with.
-    first = change(authority, trusted);
+    first = issueAndAwaitCertificate(authority, trusted);
   }
 
   private final class Renewal extends TimerTask {
@@ -116,16 +119,16 @@ final class Renewals {
 
   private void rotateCa() throws GeneralSecurityException {
     String both = bothCasPem();
-    change(authority, both);
-    change(second, both);
-    change(second, Identity.pem(second.certificate()));
+    issueAndAwaitCertificate(authority, both);
+    issueAndAwaitCertificate(second, both);
+    issueAndAwaitCertificate(second, Identity.toPem(second.certificate()));
   }
 
   private String bothCasPem() throws GeneralSecurityException {
-    return Identity.pem(authority.certificate()) + Identity.pem(second.certificate());
+    return Identity.toPem(authority.certificate()) + Identity.toPem(second.certificate());
   }
 
-  private X509Certificate change(Authority next, String nextTrusted)
+  private X509Certificate issueAndAwaitCertificate(Authority next, String nextTrusted)
       throws GeneralSecurityException {
     X509Certificate issued;
     synchronized (this) {
@@ -133,7 +136,7 @@ final class Renewals {
       trusted = nextTrusted;
       issued = issuer.issue(authority, Issuer.LIFETIME, trusted);
     }
-    awaitUse();
+    awaitCertificateInUse();
     return issued;
   }
 
@@ -141,7 +144,7 @@ final class Renewals {
     synchronized (this) {
       issuer.issue(authority, Duration.ofDays(1), trusted);
     }
-    awaitUse();
+    awaitCertificateInUse();
     issuer.replaceKey(authority.identity());
     awaitLog(log -> log.contains(REFUSED + ". New connections still use serial number"));
     Command.Result status = testCluster.project().startMvn("status").finish();
@@ -151,13 +154,13 @@ final class Renewals {
       assertEquals(1, log(pod).lines().filter(line -> line.contains(REFUSED)).count(), pod);
     }
     issuer.issue(authority, Duration.ofDays(1), trusted);
-    awaitUse();
+    awaitCertificateInUse();
     String healed = testCluster.awaitStatus();
     assertFalse(healed.contains("KK5020"), healed);
   }
 
   /** Waits until every Kafka node uses the Secret's current certificate or a newer certificate. */
-  private void awaitUse() {
+  private void awaitCertificateInUse() {
     int earlier = issuer.serialNumbers().size() - 1;
     awaitLog(log -> issuer.serialNumbers().stream()
         .skip(earlier)
@@ -182,7 +185,7 @@ final class Renewals {
         .toList();
   }
 
-  private String secret(String name, String key) {
+  private String readSecretValue(String name, String key) {
     String data = testCluster
         .namespace()
         .kubectl("get", "secret", name, "-o", "jsonpath={.data." + key + "}");

@@ -34,7 +34,7 @@ final class ReplicaFiles {
     Map<String, Long> copied = new HashMap<>();
     for (JsonNode pod : namespace.list("pods")) {
       if (pod.at("/metadata/labels").has("kafka-k3s/node")) {
-        for (Segment segment : segments(pod.at("/metadata/name").asString())) {
+        for (Segment segment : listSegments(pod.at("/metadata/name").asString())) {
           Long before = countedBytes.put(segment.pod() + " " + segment.inode(), segment.bytes());
           copied.merge(segment.pod(), segment.bytes() - (before == null ? 0 : before), Long::sum);
         }
@@ -50,13 +50,13 @@ final class ReplicaFiles {
 
   /** Returns the size of the replicas on a pod whose topic starts with a prefix. */
   long liveBytes(String pod, String topicPrefix) {
-    return segments(pod).stream()
+    return listSegments(pod).stream()
         .filter(segment -> segment.isLive() && segment.path().startsWith(topicPrefix))
         .mapToLong(Segment::bytes)
         .sum();
   }
 
-  private List<Segment> segments(String pod) {
+  private List<Segment> listSegments(String pod) {
     String listing = namespace.exec(
         pod, "kafka", "cd " + TestCluster.METADATA + "/.. && stat -c '%i %s %n' */*.log");
     List<Segment> segments = new ArrayList<>();

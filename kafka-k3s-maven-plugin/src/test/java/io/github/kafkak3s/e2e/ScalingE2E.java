@@ -44,11 +44,11 @@ class ScalingE2E {
     });
     testCluster.runScenario("4 to 3 brokers", Restarts.none(), () -> {
       long onFourth = files.liveBytes(FOURTH, "");
-      testCluster.project().add(drain(FOURTH));
+      testCluster.project().add(drainField(FOURTH));
       testCluster.deploy();
       awaitMoverLog("broker 102 is empty");
       assertCopied("4 to 3 brokers", onFourth);
-      testCluster.project().edit(drain(FOURTH), "");
+      testCluster.project().edit(drainField(FOURTH), "");
       testCluster.project().edit(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
       awaitMoverLog("unregister broker 102");
@@ -66,7 +66,7 @@ class ScalingE2E {
     testCluster.runScenario("node with a single-replica topic retired", Restarts.of(pod), () -> {
       long onlyHere = files.liveBytes(pod, "cache");
       assertTrue(onlyHere > 0);
-      testCluster.project().add(drain(pod));
+      testCluster.project().add(drainField(pod));
       testCluster.deploy();
       awaitMoverLog(DONE);
       assertCopied("node retired", onlyHere);
@@ -79,7 +79,7 @@ class ScalingE2E {
         testCluster.namespace().kubectl("uncordon", node);
       }
       assertNotEquals(node, nodeOf(pod));
-      testCluster.project().edit(drain(pod), "");
+      testCluster.project().edit(drainField(pod), "");
       testCluster.deploy();
       awaitMoverLog(DONE);
       assertTrue(files.liveBytes(pod, "cache") > 0);
@@ -125,12 +125,12 @@ class ScalingE2E {
     testCluster.runScenario("drain reverted during a move", Restarts.none(), () -> {
       long before = files.liveBytes(FOURTH, "");
       long cache = files.liveBytes(FOURTH, "cache");
-      testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").orFail();
-      testCluster.project().add(drain(FOURTH));
+      testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").outputOrFail();
+      testCluster.project().add(drainField(FOURTH));
       testCluster.project().edit("700Ki", "10Ki");
       testCluster.deploy();
       Wait.until("the small partition has moved", () -> files.liveBytes(FOURTH, "cache") == 0);
-      testCluster.project().sh("rm -r deploy && cp -R before/* .").orFail();
+      testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
       testCluster.apply();
       awaitMoverLog(DONE);
       assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
@@ -190,7 +190,7 @@ class ScalingE2E {
 
   /** Writes the same number of records to each partition. */
   private static void fill(String topic, int records, int recordBytes) {
-    inClient(("(cat /etc/kafka-client/client.properties; echo;"
+    execInClient(("(cat /etc/kafka-client/client.properties; echo;"
             + " echo partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner;"
             + " echo batch.size=200000; echo delivery.timeout.ms=600000) >/tmp/fill;"
             + " /opt/kafka/bin/kafka-producer-perf-test.sh --producer.config /tmp/fill --topic %s"
@@ -199,19 +199,20 @@ class ScalingE2E {
   }
 
   private static int readCache() {
-    String lines = inClient("/opt/kafka/bin/kafka-console-consumer.sh --topic cache --group shop"
-        + " --consumer.config /etc/kafka-client/client.properties --from-beginning"
-        + " --bootstrap-server $(cat /etc/kafka-client/bootstrap.servers)"
-        + " --consumer-property enable.auto.commit=false --timeout-ms 120000"
-        + " --max-messages " + CACHE_RECORDS + " | grep -c '^[A-Z]\\{100\\}'");
+    String lines =
+        execInClient("/opt/kafka/bin/kafka-console-consumer.sh --topic cache --group shop"
+            + " --consumer.config /etc/kafka-client/client.properties --from-beginning"
+            + " --bootstrap-server $(cat /etc/kafka-client/bootstrap.servers)"
+            + " --consumer-property enable.auto.commit=false --timeout-ms 120000"
+            + " --max-messages " + CACHE_RECORDS + " | grep -c '^[A-Z]\\{100\\}'");
     return Integer.parseInt(lines.strip());
   }
 
-  private static String inClient(String script) {
+  private static String execInClient(String script) {
     return testCluster.namespace().exec("deployment/client-1", "client", script);
   }
 
-  private static String drain(String pod) {
+  private static String drainField(String pod) {
     return "drain: [" + pod + "]";
   }
 

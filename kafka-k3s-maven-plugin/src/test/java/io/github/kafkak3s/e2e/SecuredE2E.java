@@ -86,13 +86,13 @@ class SecuredE2E {
   void admissionPolicyProtectsPvcsFromRepeatedDelete() {
     testCluster.runScenario(
         "kubectl delete -k, typed twice, and the repair", Restarts.none(), () -> {
-          String claims = claims();
+          String claims = describePvcs();
           for (int attempt = 0; attempt < 2; attempt++) {
             Command.Result deletion = testCluster.project().sh("kubectl delete -k deploy/kafka");
             assertNotEquals(0, deletion.status(), deletion::toString);
             assertTrue(deletion.errors().contains("denied request"), deletion::toString);
           }
-          testCluster.namespace().removeFinalizersOfPolicy().orFail();
+          testCluster.namespace().removeFinalizersOfPolicy().outputOrFail();
           testCluster.apply();
           Wait.until(
               "the new policy protects the claims",
@@ -102,12 +102,12 @@ class SecuredE2E {
                   .errors()
                   .contains("denied request"));
           testCluster.awaitRollout();
-          assertEquals(claims, claims());
+          assertEquals(claims, describePvcs());
         });
   }
 
   /** Returns the UID and deletion timestamp of each PVC. */
-  private static String claims() {
+  private static String describePvcs() {
     return testCluster
         .namespace()
         .kubectl("get", "pvc", "-o", "jsonpath={.items[*].metadata['uid','deletionTimestamp']}");

@@ -28,7 +28,7 @@ final class Table {
 
   private Table() {}
 
-  static String row(String scenario, Duration time, Count count) {
+  static String formatRow(String scenario, Duration time, Count count) {
     return ROW.formatted(
         scenario,
         time.toSeconds(),

@@ -83,19 +83,20 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     CaseFiles.replace(directory, Map.of("kafka.yaml", ""));
     // Pin the context in the first kubeconfig file, so that "kubectl config use-context" in another
     // shell cannot redirect the test.
-    Project unpinned = new Project(directory, absolute(kubeconfig));
-    String current = unpinned.sh("kubectl config current-context").orFail().strip();
+    Project unpinned = new Project(directory, toAbsolutePaths(kubeconfig));
+    String current =
+        unpinned.sh("kubectl config current-context").outputOrFail().strip();
     unpinned.write("context", "apiVersion: v1\nkind: Config\ncurrent-context: '" + current + "'\n");
     project = new Project(
-        directory, directory.resolve("context") + File.pathSeparator + absolute(kubeconfig));
-    project.sh("kubectl get storageclass local-path").orFail();
+        directory, directory.resolve("context") + File.pathSeparator + toAbsolutePaths(kubeconfig));
+    project.sh("kubectl get storageclass local-path").outputOrFail();
     namespaces.add(Namespace.reserve(project, namespaceName));
     Runtime.getRuntime().addShutdownHook(removalAtExit);
     System.out.println("Namespace " + namespaceName + " in context " + current);
   }
 
   /** Makes kubeconfig paths absolute, because commands run in the project directory. */
-  private static String absolute(String paths) {
+  private static String toAbsolutePaths(String paths) {
     return String.join(
         File.pathSeparator,
         Pattern.compile(File.pathSeparator)
@@ -142,7 +143,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
       awaitRollout();
       Count count = clients.stream().map(Client::count).reduce(stoppedClientsCount, Count::plus);
       stoppedClientsCount = Count.NONE;
-      row = Table.row(name, Duration.between(start, Instant.now()), count);
+      row = Table.formatRow(name, Duration.between(start, Instant.now()), count);
       assertTrue(count.acknowledged() > 0, "no client has written");
       assertEquals(0, count.lost(), "acknowledged records that were not read back");
       awaitRollout();
@@ -214,13 +215,13 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   /** Applies the current manifests without regenerating them. */
   void apply() {
-    project.sh("kubectl apply -k deploy/kafka").orFail();
+    project.sh("kubectl apply -k deploy/kafka").outputOrFail();
   }
 
   /** Runs the {@code secrets} goal and applies the resulting Secrets. */
   void applySecrets() {
     project.mvn("secrets");
-    project.sh("kubectl apply -f target/kafka-k3s/secrets/kafka").orFail();
+    project.sh("kubectl apply -f target/kafka-k3s/secrets/kafka").outputOrFail();
   }
 
   /** Starts a client with the Secret of a user that may read and write the topic {@code drill}. */
@@ -302,14 +303,14 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     Set<List<String>> seen = new HashSet<>();
     while (!seen.contains(List.<String>of())) {
       Wait.until("all pods are up to date and ready", () -> {
-        List<String> pending = pending();
+        List<String> pending = listUnreadyObjects();
         assertTrue(seen.add(pending), () -> "still pending: " + pending);
         return true;
       });
     }
   }
 
-  private List<String> pending() {
+  private List<String> listUnreadyObjects() {
     List<JsonNode> objects = namespace().list("statefulsets,deployments,pods");
     assertFalse(objects.isEmpty(), "there are no workloads");
     history.observe(objects);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how the proxy rewrites broker responses for local clients. */
 class BrokerAddressesTest {
-  private static ByteBuffer bytes(ApiMessage body) {
+  private static ByteBuffer serialize(ApiMessage body) {
     short version = body.highestSupportedVersion();
     return RequestUtils.serialize(
         new ResponseHeaderData().setCorrelationId(7),
@@ -33,8 +33,8 @@ class BrokerAddressesTest {
     addresses.put(1, 9093);
     assertTrue(BrokerAddresses.needsRewrite(response.apiKey()));
     byte[] changed = addresses.rewrite(
-        bytes(response).array(), response.apiKey(), response.highestSupportedVersion());
-    assertEquals(bytes(expected), ByteBuffer.wrap(changed), response::toString);
+        serialize(response).array(), response.apiKey(), response.highestSupportedVersion());
+    assertEquals(serialize(expected), ByteBuffer.wrap(changed), response::toString);
   }
 
   @Test
@@ -79,10 +79,10 @@ class BrokerAddressesTest {
    */
   @Test
   void capsFetchVersionButNotProduce() {
-    assertRewrittenTo(versions(15), versions(18));
+    assertRewrittenTo(apiVersionsResponse(15), apiVersionsResponse(18));
   }
 
-  private static ApiMessage versions(int fetch) {
+  private static ApiMessage apiVersionsResponse(int fetch) {
     ApiVersionsResponseData response = new ApiVersionsResponseData();
     response.apiKeys().add(new ApiVersion().setApiKey(ApiKeys.PRODUCE.id).setMaxVersion((short)
             13));

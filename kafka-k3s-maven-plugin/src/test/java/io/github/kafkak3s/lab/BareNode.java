@@ -30,7 +30,7 @@ public final class BareNode {
 
     @Override
     public String toString() {
-      return "exit code " + exit + "\n" + end(output);
+      return "exit code " + exit + "\n" + tailOf(output);
     }
   }
 
@@ -57,7 +57,7 @@ public final class BareNode {
   /** Rewrites the properties file. A running process is not affected. */
   public BareNode configure(BareOptions other) throws IOException {
     options = other;
-    Files.write(file(), other.lines(), StandardCharsets.UTF_8);
+    Files.write(propertiesFile(), other.lines(), StandardCharsets.UTF_8);
     return this;
   }
 
@@ -105,7 +105,7 @@ public final class BareNode {
         "format",
         "--cluster-id=" + clusterId,
         "--config",
-        file().toString()));
+        propertiesFile().toString()));
     words.addAll(List.of(more));
     return run("-Xmx96m", Map.of(), words);
   }
@@ -137,7 +137,7 @@ public final class BareNode {
     process = launch(
         heap,
         environment,
-        List.of("kafka.Kafka", file().toString()),
+        List.of("kafka.Kafka", propertiesFile().toString()),
         directory.resolve("kafka-" + logs + ".log"));
     return this;
   }
@@ -170,7 +170,7 @@ public final class BareNode {
     while (!done.test(log())) {
       if (!process.isAlive() || System.nanoTime() > end) {
         throw new IllegalStateException(
-            (process.isAlive() ? "no " : "ended before ") + what + "; log:\n" + tail());
+            (process.isAlive() ? "no " : "ended before ") + what + "; log:\n" + logTail());
       }
       Thread.sleep(100);
     }
@@ -179,7 +179,7 @@ public final class BareNode {
   /** Waits until the process exits by itself. */
   public ProcessResult awaitExit() throws IOException, InterruptedException {
     if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("still runs; log:\n" + tail());
+      throw new IllegalStateException("still runs; log:\n" + logTail());
     }
     return new ProcessResult(process.exitValue(), log());
   }
@@ -238,15 +238,15 @@ public final class BareNode {
     return this;
   }
 
-  private Path file() {
+  private Path propertiesFile() {
     return directory.resolve("server.properties");
   }
 
-  private String tail() throws IOException {
-    return end(log());
+  private String logTail() throws IOException {
+    return tailOf(log());
   }
 
-  private static String end(String log) {
+  private static String tailOf(String log) {
     return log.substring(Math.max(0, log.length() - 4_000));
   }
 

@@ -54,12 +54,12 @@ public final class BareNodes implements AutoCloseable {
    * Prepares an environment for a Kafka release such as {@code 4.3.1}, without starting any node.
    */
   public static BareNodes of(String release) throws IOException, LocalException {
-    List<String> names = IntStream.range(0, 10).mapToObj(BareNodes::names).toList();
+    List<String> names = IntStream.range(0, 10).mapToObj(BareNodes::hostNamesOf).toList();
     return new BareNodes(release, BareMachine.of(release, names));
   }
 
   /** Returns a node's host names. The first three nodes also share the bootstrap name. */
-  private static String names(int node) {
+  private static String hostNamesOf(int node) {
     String name = "kafka-" + node;
     return name + " " + name + ".kafka.kafka.svc.cluster.local"
         + (node < 3 ? " kafka-bootstrap" : "");
@@ -76,19 +76,19 @@ public final class BareNodes implements AutoCloseable {
   }
 
   /** Returns the config of a combined broker and controller, with the given voter IDs. */
-  public BareOptions combined(int id, int... voters) {
+  public BareOptions combinedNodeConfig(int id, int... voters) {
     return options(id, "broker,controller", voters)
         .with("listeners", listener("PLAINTEXT", id) + "," + listener("CONTROLLER", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
   }
 
   /** Returns the config of a dedicated controller. */
-  public BareOptions controller(int id, int... voters) {
+  public BareOptions controllerConfig(int id, int... voters) {
     return options(id, "controller", voters).with("listeners", listener("CONTROLLER", id));
   }
 
   /** Returns the config of a dedicated broker. */
-  public BareOptions broker(int id, int... voters) {
+  public BareOptions brokerConfig(int id, int... voters) {
     return options(id, "broker", voters)
         .with("listeners", listener("PLAINTEXT", id))
         .with("advertised.listeners", "PLAINTEXT://kafka-" + id + ":" + CLIENT_PORT);
@@ -132,14 +132,14 @@ public final class BareNodes implements AutoCloseable {
   }
 
   /** Creates a node on the loopback address with the given index. */
-  public BareNode node(int number, BareOptions options) throws IOException {
+  public BareNode createNode(int number, BareOptions options) throws IOException {
     Path directory = root().resolve("node-" + nodes);
     nodes++;
     return new BareNode(machine, address(number), directory, options);
   }
 
   /** Starts a client that bootstraps from the given brokers. Its requests time out after 10 s. */
-  public LabClient client(int... brokers) throws IOException, InterruptedException {
+  public LabClient startClient(int... brokers) throws IOException, InterruptedException {
     String bootstrap = Arrays.stream(brokers)
         .mapToObj(broker -> "kafka-" + broker + ":" + CLIENT_PORT)
         .collect(Collectors.joining(","));
@@ -150,7 +150,7 @@ public final class BareNodes implements AutoCloseable {
         log);
     clients.add(client);
     client.setTimeoutSeconds(60);
-    client.with(
+    client.setConfigs(
         "default.api.timeout.ms=10000",
         "request.timeout.ms=8000",
         "delivery.timeout.ms=10000",

@@ -13,7 +13,7 @@ public record BareOptions(List<String> lines) {
   public BareOptions with(String key, String value) {
     String line = key + "=" + value;
     if (lines.stream().noneMatch(each -> each.startsWith(key + "="))) {
-      return and(line);
+      return withLineAppended(line);
     }
     return new BareOptions(
         lines.stream().map(each -> each.startsWith(key + "=") ? line : each).toList());
@@ -26,7 +26,7 @@ public record BareOptions(List<String> lines) {
   }
 
   /** Returns a copy with a line appended, even if that duplicates a key. */
-  public BareOptions and(String line) {
+  public BareOptions withLineAppended(String line) {
     List<String> more = new ArrayList<>(lines);
     more.add(line);
     return new BareOptions(more);

@@ -145,7 +145,7 @@ public final class EmittedCluster implements AutoCloseable {
    *
    * @param largest a kafka.yaml for the cluster at its final size
    */
-  public static EmittedCluster growing(String release, String kafkaYaml, String largest)
+  public static EmittedCluster forScaleUp(String release, String kafkaYaml, String largest)
       throws Exception {
     EmittedCluster made = new EmittedCluster(release, largest, List.of());
     made.bindsNames = true;
@@ -257,7 +257,7 @@ public final class EmittedCluster implements AutoCloseable {
   private BareOptions options(ClusterNode node) throws IOException {
     String pod = node.podName();
     String disks = volume(pod).getParent() + "/";
-    String text = Files.readString(mounted("k3s/" + pod + ".properties"))
+    String text = Files.readString(mountedPath("k3s/" + pod + ".properties"))
         .replace("://:", "://" + (bindsNames ? node.host() : address(pod)) + ":")
         .replace(DISKS, disks);
     BareOptions options = new BareOptions(text.lines().toList());
@@ -274,15 +274,15 @@ public final class EmittedCluster implements AutoCloseable {
     return Files.createDirectories(volumes).resolve("data");
   }
 
-  private Path mounted(String name) {
+  private Path mountedPath(String name) {
     return machine.directory().resolve("etc/kafka-" + name);
   }
 
   /** Writes a ConfigMap or Secret file, rewriting mount paths in its text to local paths. */
   private Path write(String name, String text) throws IOException {
-    Path file = mounted(name);
+    Path file = mountedPath(name);
     Files.createDirectories(file.getParent());
-    return Files.writeString(file, text.replace(MOUNTED, mounted("").toString()));
+    return Files.writeString(file, text.replace(MOUNTED, mountedPath("").toString()));
   }
 
   /**
@@ -294,16 +294,16 @@ public final class EmittedCluster implements AutoCloseable {
     SecretDirectory directory = new SecretDirectory(
         secrets(), cluster, new CommittedAuthority(committed, Files.exists(committed), false));
     if (directory.mustFetchFirst()) {
-      assertThrows(GeneralSecurityException.class, directory::complete);
+      assertThrows(GeneralSecurityException.class, directory::generateMissingSecrets);
       Path log = log("fetch");
       Process shell = machine.launch(
           List.of("sh", "-ec", directory.fetchCommand(secrets().toString())),
           machine.directory(),
-          Map.of("PATH", inCluster() + File.pathSeparator + System.getenv("PATH")),
+          Map.of("PATH", clusterSecretsDirectory() + File.pathSeparator + System.getenv("PATH")),
           log);
       assertEquals(0, shell.waitFor(), Files.readString(log));
     }
-    directory.complete();
+    directory.generateMissingSecrets();
     if (security.issuer().isPresent() && !Files.exists(secret(security.secretName()))) {
       YamlNode asked = objects("Certificate").get(0).at("spec");
       List<String> names =
@@ -312,17 +312,17 @@ public final class EmittedCluster implements AutoCloseable {
       Map<String, String> data = Map.of(
           "tls.crt", identity.chainPem(),
           "tls.key", identity.keyPem(Optional.empty()),
-          "ca.crt", Identity.pem(authority().certificate()));
+          "ca.crt", Identity.toPem(authority().certificate()));
       Files.writeString(
           secret(security.secretName()), YamlWriter.write(Map.of("stringData", data)));
     }
     for (String key : List.of("tls.crt", "tls.key", "ca.crt")) {
-      write("k3s-tls/" + key, value(security.secretName(), key));
+      write("k3s-tls/" + key, readSecretValue(security.secretName(), key));
     }
     for (User user : security.presentUsers()) {
       if (security.hasPasswords()) {
         String name = User.secretName(cluster.name(), user.name());
-        write("k3s-passwords/" + user.name(), value(name, "password"));
+        write("k3s-passwords/" + user.name(), readSecretValue(name, "password"));
       }
     }
   }
@@ -332,7 +332,7 @@ public final class EmittedCluster implements AutoCloseable {
    * returns them in the API server's format.
    */
   public void simulateFreshClone() throws IOException {
-    Files.createDirectory(inCluster());
+    Files.createDirectory(clusterSecretsDirectory());
     for (File file : secrets().toFile().listFiles((directory, name) -> name.endsWith(".yaml"))) {
       YamlNode secret = read(Files.readString(file.toPath()));
       Map<String, String> data = new LinkedHashMap<>();
@@ -343,10 +343,10 @@ public final class EmittedCluster implements AutoCloseable {
       String name = secret.textAt("metadata", "name");
       Map<String, Object> answer =
           Map.of("kind", "Secret", "metadata", Map.of("name", name, "uid", "1"), "data", data);
-      Files.writeString(inCluster().resolve(name), YamlWriter.write(answer));
+      Files.writeString(clusterSecretsDirectory().resolve(name), YamlWriter.write(answer));
       Files.delete(file.toPath());
     }
-    Path kubectl = Files.writeString(inCluster().resolve("kubectl"), """
+    Path kubectl = Files.writeString(clusterSecretsDirectory().resolve("kubectl"), """
         #!/bin/sh
         printf 'apiVersion: v1\\nkind: List\\nitems:\\n'
         cd "$(dirname "$0")"
@@ -355,7 +355,7 @@ public final class EmittedCluster implements AutoCloseable {
     assertTrue(kubectl.toFile().setExecutable(true));
   }
 
-  private Path inCluster() {
+  private Path clusterSecretsDirectory() {
     return machine.directory().resolve("in-cluster");
   }
 
@@ -367,7 +367,7 @@ public final class EmittedCluster implements AutoCloseable {
     return secrets().resolve(name + ".yaml");
   }
 
-  private String value(String secret, String key) throws IOException {
+  private String readSecretValue(String secret, String key) throws IOException {
     YamlNode read = read(Files.readString(secret(secret)));
     String fetched = read.textAt("data", key);
     return fetched.isEmpty()
@@ -382,7 +382,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Gives the Kafka nodes a certificate signed by {@code signer} and a list of trusted CAs. */
-  public void certify(Authority signer, Authority... trusted) throws Exception {
+  public void installCertificate(Authority signer, Authority... trusted) throws Exception {
     Identity identity = signer.issue(subject(cluster.name()), cluster.hostNames(), List.of());
     write("k3s-tls/tls.crt", identity.chainPem());
     write("k3s-tls/tls.key", identity.keyPem(Optional.empty()));
@@ -392,7 +392,7 @@ public final class EmittedCluster implements AutoCloseable {
   private static String pem(Authority... authorities) throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (Authority each : authorities) {
-      text.append(Identity.pem(each.certificate()));
+      text.append(Identity.toPem(each.certificate()));
     }
     return text.toString();
   }
@@ -404,12 +404,12 @@ public final class EmittedCluster implements AutoCloseable {
   public Authority authority() throws IOException, GeneralSecurityException {
     String name = cluster.name() + "-ca";
     if (!Files.exists(secret(name))) {
-      Identity identity = Authority.lasting(cluster.name()).identity();
+      Identity identity = Authority.createForCluster(cluster.name()).identity();
       Map<String, String> data =
           Map.of("tls.crt", identity.chainPem(), "tls.key", identity.keyPem(Optional.empty()));
       Files.writeString(secret(name), YamlWriter.write(Map.of("stringData", data)));
     }
-    return Authority.read(value(name, "tls.crt"), value(name, "tls.key"));
+    return Authority.read(readSecretValue(name, "tls.crt"), readSecretValue(name, "tls.key"));
   }
 
   private static X500Principal subject(String name) {
@@ -418,12 +418,12 @@ public final class EmittedCluster implements AutoCloseable {
 
   /** Formats a new pod's empty disk by running the bundle's script. */
   public void format(String pod) throws Exception {
-    BareNode.ProcessResult ended = init(pod).await();
+    BareNode.ProcessResult ended = startInitContainer(pod).await();
     assertEquals(0, ended.exit(), ended::toString);
   }
 
   /** Starts the init container of a pod. */
-  public InitContainer init(String pod) throws IOException {
+  public InitContainer startInitContainer(String pod) throws IOException {
     logs++;
     YamlNode configMap = objects("ConfigMap").stream()
         .filter(map -> !map.textAt("data", pod + ".properties").isEmpty())
@@ -483,7 +483,7 @@ public final class EmittedCluster implements AutoCloseable {
     List<BareNode> all = new ArrayList<>(nodes.values());
     Collections.reverse(all);
     for (LiveTraffic each : traffic) {
-      each.nextPause();
+      each.takeLongestGapMillis();
     }
     for (BareNode node : all) {
       node.stop();
@@ -497,7 +497,7 @@ public final class EmittedCluster implements AutoCloseable {
         each.awaitWrites();
       }
     }
-    return Stream.of(traffic).mapToLong(LiveTraffic::nextPause).max().orElse(0);
+    return Stream.of(traffic).mapToLong(LiveTraffic::takeLongestGapMillis).max().orElse(0);
   }
 
   /**
@@ -508,7 +508,7 @@ public final class EmittedCluster implements AutoCloseable {
     for (YamlNode deployment : objects("Deployment")) {
       List<String> arguments =
           deployment.scalarsAt("spec", "template", "spec", "initContainers", "0", "args").stream()
-              .map(word -> word.text().replace(MOUNTED, mounted("").toString()))
+              .map(word -> word.text().replace(MOUNTED, mountedPath("").toString()))
               .toList();
       if (arguments.isEmpty()) {
         continue; // skip the exporter Deployment
@@ -570,7 +570,7 @@ public final class EmittedCluster implements AutoCloseable {
 
   /** Returns the named client config file from a Secret. */
   public Path client(String secret, String file) throws IOException {
-    return write("client/" + secret + "/" + file, value(secret, file));
+    return write("client/" + secret + "/" + file, readSecretValue(secret, file));
   }
 
   /** Starts an external client that resolves only the names in the given hosts file lines. */
@@ -583,15 +583,15 @@ public final class EmittedCluster implements AutoCloseable {
 
   /** Returns a Secret's client config with the password replaced by a wrong password. */
   public Path clientWithWrongPassword(String secret) throws IOException {
-    String right = value(secret, "client.properties");
-    return write("client/wrong", right.replace(value(secret, "password"), "wrong"));
+    String right = readSecretValue(secret, "client.properties");
+    return write("client/wrong", right.replace(readSecretValue(secret, "password"), "wrong"));
   }
 
   /** Returns a client config that authenticates with the given OAuth token. */
   public Path clientWithToken(String secret, String token) throws IOException {
     Path file = Files.writeString(machine.directory().resolve("token-" + token.hashCode()), token);
     Properties options = new Properties();
-    options.load(new StringReader(value(secret, "client-oauth.properties")));
+    options.load(new StringReader(readSecretValue(secret, "client-oauth.properties")));
     options.put("sasl.oauthbearer.token.endpoint.url", file.toUri().toString());
     options.put(
         "sasl.jaas.config",
@@ -612,7 +612,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns a TLS client config that trusts the given CAs and does not authenticate. */
-  public Path trusting(int port, Authority... authorities)
+  public Path clientTrusting(int port, Authority... authorities)
       throws IOException, GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", cluster.bootstrapHost() + ":" + port);
@@ -627,16 +627,16 @@ public final class EmittedCluster implements AutoCloseable {
    *
    * @param isForeign whether the certificate is signed by a different CA with the same name
    */
-  public Path certified(String name, int port, boolean isForeign)
+  public Path clientWithCertificate(String name, int port, boolean isForeign)
       throws IOException, GeneralSecurityException {
     Authority authority = authority();
-    Authority signer = isForeign ? authority.another() : authority;
+    Authority signer = isForeign ? authority.createUnrelatedCaWithSameName() : authority;
     Identity identity = signer.issue(subject(name), List.of(), List.of());
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", nodes().get(nodes().size() - 1).host() + ":" + port);
     options.put("security.protocol", "SSL");
     options.put("ssl.truststore.type", "PEM");
-    options.put("ssl.truststore.certificates", Identity.pem(authority.certificate()));
+    options.put("ssl.truststore.certificates", Identity.toPem(authority.certificate()));
     options.put("ssl.keystore.type", "PEM");
     options.put("ssl.keystore.certificate.chain", identity.chainPem());
     options.put("ssl.keystore.key", identity.keyPem(Optional.empty()));
@@ -648,13 +648,14 @@ public final class EmittedCluster implements AutoCloseable {
    */
   public LabKubectl kubectl() throws IOException {
     LabKubectl kubectl = new LabKubectl(machine);
-    Path client = mounted("k3s/client.properties");
+    Path client = mountedPath("k3s/client.properties");
     if (Files.exists(client)) {
       kubectl.mount("client", new BareOptions(Files.readAllLines(client)));
     }
     for (String pod : nodes.keySet()) {
       String disks = volume(pod).getParent() + "/";
-      String text = Files.readString(mounted("k3s/" + pod + ".properties")).replace(DISKS, disks);
+      String text =
+          Files.readString(mountedPath("k3s/" + pod + ".properties")).replace(DISKS, disks);
       kubectl.mount(pod, new BareOptions(text.lines().toList()));
     }
     return kubectl;
@@ -672,7 +673,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Returns a client that uses the given config file. Its requests time out after 10 s. */
-  public LabClient as(Path file) throws IOException, InterruptedException {
+  public LabClient connectAs(Path file) throws IOException, InterruptedException {
     if (client == null) {
       Path log = log("client");
       String main = LabClientMain.class.getName();
@@ -681,8 +682,8 @@ public final class EmittedCluster implements AutoCloseable {
       command.addAll(machine.command("-Xmx96m", main, List.of("", "")));
       client = new LabClient(machine.startChild(command, log), log);
     }
-    client.as(file);
-    client.with(
+    client.loadConfig(file);
+    client.setConfigs(
         "default.api.timeout.ms=10000",
         "request.timeout.ms=8000",
         "delivery.timeout.ms=10000",

@@ -44,8 +44,9 @@ public final class InitContainer {
     Files.write(directory.resolve(pod + ".properties"), options.lines());
     write("format.policy", configMap.textAt("data", "format.policy"));
     List<String> run = machine.command("-Xmx64m", "", List.of());
-    tool("kafka-run-class.sh", run.subList(0, run.size() - 1));
-    tool("kafka-storage.sh", machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()));
+    writeToolScript("kafka-run-class.sh", run.subList(0, run.size() - 1));
+    writeToolScript(
+        "kafka-storage.sh", machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()));
     Path script = write(
         "format.sh",
         configMap
@@ -64,7 +65,7 @@ public final class InitContainer {
         log);
   }
 
-  private void tool(String name, List<String> command) throws IOException {
+  private void writeToolScript(String name, List<String> command) throws IOException {
     String words = command.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     Path tool = write(name, "#!/bin/sh\nexec " + words + " \"$@\" <&3\n");
     assertTrue(tool.toFile().setExecutable(true));

@@ -66,11 +66,11 @@ public final class Kustomize {
     for (Manifest manifest : Manifest.of(bundle)) {
       texts.add(manifest.text());
     }
-    assertEquals(objects(texts), objects(List.of(output.out())));
+    assertEquals(parseObjects(texts), parseObjects(List.of(output.out())));
   }
 
   /** Parses YAML documents into a map keyed by kind and name, preserving scalar types. */
-  private static Map<String, Object> objects(List<String> texts) {
+  private static Map<String, Object> parseObjects(List<String> texts) {
     Map<String, Object> objects = new TreeMap<>();
     for (String text : texts) {
       for (Object object : new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(text)) {

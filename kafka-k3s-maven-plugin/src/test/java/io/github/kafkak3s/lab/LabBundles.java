@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Provides the generated manifest bundles for the tests that run real Kafka, compiled from {@code
- * src/test/resources/lab/cases/<case>.yaml}. Manifest validation tests also get the golden bundles
- * and the example project's bundle.
+ * Provides the generated manifest bundles for the tests that run real Kafka, compiled from
+ * {@code src/test/resources/lab/cases/<case>.yaml}. Manifest validation tests also get the golden
+ * bundles and the example project's bundle.
  */
 public final class LabBundles {
   /** The Kafka release that the case files specify. */
@@ -78,16 +78,16 @@ public final class LabBundles {
     for (Path golden : CaseFiles.cases(GoldenBundles.GROUP)) {
       String name = golden.getFileName().toString();
       Path deploy = CaseFiles.forkDirectory("lab-bundles").resolve("golden").resolve(name);
-      CaseFiles.replace(deploy, CaseFiles.texts(GoldenBundles.deploy(name)));
+      CaseFiles.replace(deploy, CaseFiles.readFiles(GoldenBundles.compileToDirectory(name)));
       directories.addAll(directoriesIn(deploy));
     }
     directories.addAll(directoriesIn(CaseFiles.repository().resolve("example-project/deploy")));
-    directories.add(companions());
+    directories.add(ecosystemToolsBundle());
     return directories.stream();
   }
 
   /** Returns the bundle directory compiled from the ecosystem tools documentation. */
-  public static Path companions() throws IOException {
+  public static Path ecosystemToolsBundle() throws IOException {
     return compile(
         CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());
   }
@@ -102,7 +102,7 @@ public final class LabBundles {
 
   /** Returns the kafka.yaml of a case for a release. */
   static String kafkaYaml(String caseName, String release) throws IOException {
-    return Files.readString(CaseFiles.group("lab/cases").resolve(caseName + ".yaml"))
+    return Files.readString(CaseFiles.groupDirectory("lab/cases").resolve(caseName + ".yaml"))
         .replace(RELEASE, release);
   }
 }

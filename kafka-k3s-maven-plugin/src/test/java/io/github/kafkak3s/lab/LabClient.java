@@ -59,7 +59,7 @@ public final class LabClient implements AutoCloseable {
     this.process = process;
     this.log = log;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
-    Thread pump = new Thread(this::pump, "lab-client");
+    Thread pump = new Thread(this::readResponseLines, "lab-client");
     pump.setDaemon(true);
     pump.start();
   }
@@ -69,16 +69,17 @@ public final class LabClient implements AutoCloseable {
    * registered.
    */
   public Quorum awaitQuorum(int voters, int brokers) throws IOException, InterruptedException {
-    List<String[]> answer = ask("quorum", Integer.toString(voters), Integer.toString(brokers));
+    List<String[]> answer =
+        sendRequest("quorum", Integer.toString(voters), Integer.toString(brokers));
     return new Quorum(
         Integer.parseInt(answer.get(0)[0]),
-        numbers(answer.get(0)[1]),
-        numbers(answer.get(0)[2]));
+        parseNumbers(answer.get(0)[1]),
+        parseNumbers(answer.get(0)[2]));
   }
 
   /** Creates a topic with the cluster's default partition count and replication factor. */
   public Topic createTopic(String name) throws IOException, InterruptedException {
-    String[] answer = ask("create", name).get(0);
+    String[] answer = sendRequest("create", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
@@ -91,35 +92,36 @@ public final class LabClient implements AutoCloseable {
     List<String> request = new ArrayList<>(List.of(
         "create-as", name, Integer.toString(partitions), Integer.toString(replicationFactor)));
     request.addAll(List.of(options));
-    String[] answer = ask(request.toArray(String[]::new)).get(0);
+    String[] answer = sendRequest(request.toArray(String[]::new)).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
   /** Returns the partitions of a topic in order. */
   public List<Partition> partitions(String topic) throws IOException, InterruptedException {
     List<Partition> partitions = new ArrayList<>();
-    for (String[] line : ask("partitions", topic)) {
-      partitions.add(new Partition(Integer.parseInt(line[0]), numbers(line[1]), numbers(line[2])));
+    for (String[] line : sendRequest("partitions", topic)) {
+      partitions.add(
+          new Partition(Integer.parseInt(line[0]), parseNumbers(line[1]), parseNumbers(line[2])));
     }
     return partitions;
   }
 
   /** Sets {@code key=value} configs for all subsequent requests. */
-  public void with(String... options) throws IOException, InterruptedException {
+  public void setConfigs(String... options) throws IOException, InterruptedException {
     String[] request = new String[options.length + 1];
     request[0] = "with";
     System.arraycopy(options, 0, request, 1, options.length);
-    ask(request);
+    sendRequest(request);
   }
 
   /** Loads the client config for subsequent requests, including bootstrap servers, from a file. */
-  public void as(Path file) throws IOException, InterruptedException {
-    ask("as", file.toString());
+  public void loadConfig(Path file) throws IOException, InterruptedException {
+    sendRequest("as", file.toString());
   }
 
   /** Sets the timeout for requests that wait for a condition. The default is 120 s. */
   public void setTimeoutSeconds(int seconds) throws IOException, InterruptedException {
-    ask("patience", Integer.toString(seconds));
+    sendRequest("patience", Integer.toString(seconds));
   }
 
   /** Sends a request that must fail, and returns the exception's class and message. */
@@ -136,40 +138,42 @@ public final class LabClient implements AutoCloseable {
 
   /** Sends records with acks=all and waits for every acknowledgement. */
   public int produce(String topic, int records) throws IOException, InterruptedException {
-    return Integer.parseInt(ask("produce", topic, Integer.toString(records)).get(0)[0]);
+    return Integer.parseInt(
+        sendRequest("produce", topic, Integer.toString(records)).get(0)[0]);
   }
 
   /** Sets a dynamic config on one broker. */
   public void alterBroker(int id, String option, String value)
       throws IOException, InterruptedException {
-    ask("alter-broker", Integer.toString(id), option, value);
+    sendRequest("alter-broker", Integer.toString(id), option, value);
   }
 
   /** Sets a cluster-wide broker config, which also applies to brokers that are down. */
   void alterBrokers(String option, String value) throws IOException, InterruptedException {
-    ask("alter-broker", "", option, value);
+    sendRequest("alter-broker", "", option, value);
   }
 
   /** Sets a topic config. */
   void alterTopic(String name, String option, String value)
       throws IOException, InterruptedException {
-    ask("alter-topic", name, option, value);
+    sendRequest("alter-topic", name, option, value);
   }
 
   /** Produces one record of the given size. */
   void produceLarge(String topic, int bytes) throws IOException, InterruptedException {
-    ask("produce-large", topic, Integer.toString(bytes));
+    sendRequest("produce-large", topic, Integer.toString(bytes));
   }
 
   /** Creates an ACL that restricts a topic to one principal, such as {@code User:alice}. */
   public void restrict(String topic, String principal) throws IOException, InterruptedException {
-    ask("restrict", topic, principal);
+    sendRequest("restrict", topic, principal);
   }
 
   /** Sends records in one transaction and commits it. */
   public int produceInTransaction(String topic, int records)
       throws IOException, InterruptedException {
-    return Integer.parseInt(ask("transact", topic, Integer.toString(records)).get(0)[0]);
+    return Integer.parseInt(
+        sendRequest("transact", topic, Integer.toString(records)).get(0)[0]);
   }
 
   /**
@@ -179,18 +183,18 @@ public final class LabClient implements AutoCloseable {
   public int consume(String topic, String group, int records)
       throws IOException, InterruptedException {
     return Integer.parseInt(
-        ask("consume", topic, group, Integer.toString(records)).get(0)[0]);
+        sendRequest("consume", topic, group, Integer.toString(records)).get(0)[0]);
   }
 
   /** Returns a topic's current partition count and replication factor. */
   public Topic describeTopic(String name) throws IOException, InterruptedException {
-    String[] answer = ask("topic", name).get(0);
+    String[] answer = sendRequest("topic", name).get(0);
     return new Topic(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
   }
 
   /** Returns the effective config of a broker. */
   public Map<String, Option> brokerOptions(int id) throws IOException, InterruptedException {
-    return options("broker", Integer.toString(id));
+    return requestConfigs("broker", Integer.toString(id));
   }
 
   /**
@@ -198,18 +202,18 @@ public final class LabClient implements AutoCloseable {
    * listener.
    */
   public Map<String, Option> controllerOptions(int id) throws IOException, InterruptedException {
-    return options("controller", Integer.toString(id));
+    return requestConfigs("controller", Integer.toString(id));
   }
 
   /** Returns the effective config of a topic. */
   public Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
-    return options("topic-options", name);
+    return requestConfigs("topic-options", name);
   }
 
   /** Returns the brokers by id. */
   public Map<Integer, Node> nodes() throws IOException, InterruptedException {
     Map<Integer, Node> nodes = new TreeMap<>();
-    for (String[] line : ask("nodes")) {
+    for (String[] line : sendRequest("nodes")) {
       Node node = new Node(Integer.parseInt(line[0]), line[1], Integer.parseInt(line[2]), line[3]);
       nodes.put(node.id(), node);
     }
@@ -218,18 +222,19 @@ public final class LabClient implements AutoCloseable {
 
   /** Returns the cluster id that the brokers report. */
   public String clusterId() throws IOException, InterruptedException {
-    return ask("cluster-id").get(0)[0];
+    return sendRequest("cluster-id").get(0)[0];
   }
 
-  private Map<String, Option> options(String... request) throws IOException, InterruptedException {
+  private Map<String, Option> requestConfigs(String... request)
+      throws IOException, InterruptedException {
     Map<String, Option> options = new LinkedHashMap<>();
-    for (String[] line : ask(request)) {
+    for (String[] line : sendRequest(request)) {
       options.put(line[0], new Option(line[1], line[2]));
     }
     return options;
   }
 
-  private static Set<Integer> numbers(String text) {
+  private static Set<Integer> parseNumbers(String text) {
     Set<Integer> numbers = new LinkedHashSet<>();
     for (String number : text.split(",")) {
       if (!number.isEmpty()) {
@@ -239,7 +244,7 @@ public final class LabClient implements AutoCloseable {
     return numbers;
   }
 
-  private synchronized List<String[]> ask(String... request)
+  private synchronized List<String[]> sendRequest(String... request)
       throws IOException, InterruptedException {
     requests.write(String.join("\t", request) + "\n");
     requests.flush();
@@ -260,7 +265,7 @@ public final class LabClient implements AutoCloseable {
     }
   }
 
-  private void pump() {
+  private void readResponseLines() {
     try (BufferedReader reader = new BufferedReader(
         new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {

@@ -83,11 +83,11 @@ public final class LabClientMain {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       try {
-        client.answer(line.split("\t", -1));
+        client.handleRequest(line.split("\t", -1));
         answers.println(".");
       } catch (Exception e) {
         e.printStackTrace();
-        answers.println("!" + withCauses(e).replaceAll("\\s+", " "));
+        answers.println("!" + describeWithCauses(e).replaceAll("\\s+", " "));
       }
       answers.flush();
     }
@@ -96,43 +96,45 @@ public final class LabClientMain {
   /**
    * Describes an exception with all its causes, because the producer may wrap the broker's error.
    */
-  private static String withCauses(Throwable e) {
+  private static String describeWithCauses(Throwable e) {
     return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
         .map(Throwable::toString)
         .collect(Collectors.joining(", caused by "));
   }
 
-  private void answer(String[] request) throws Exception {
+  private void handleRequest(String[] request) throws Exception {
     switch (request[0]) {
-      case "quorum" -> quorum(Integer.parseInt(request[1]), Integer.parseInt(request[2]));
+      case "quorum" -> awaitQuorum(Integer.parseInt(request[1]), Integer.parseInt(request[2]));
       case "create" -> create(request[1]);
-      case "create-as" -> createAs(request);
-      case "partitions" -> partitions(request[1]);
-      case "with" -> with(request);
-      case "as" -> as(Path.of(request[1]));
+      case "create-as" -> createTopicWithSettings(request);
+      case "partitions" -> printPartitions(request[1]);
+      case "with" -> setConfigs(request);
+      case "as" -> loadConfig(Path.of(request[1]));
       case "patience" -> timeout = Duration.ofSeconds(Integer.parseInt(request[1]));
-      case "reach" -> reach(request[1]);
+      case "reach" -> describeTopicOnce(request[1]);
       case "alter-broker" -> alter(ConfigResource.Type.BROKER, request);
       case "alter-topic" -> alter(ConfigResource.Type.TOPIC, request);
       case "add-voter" -> addVoter(Integer.parseInt(request[1]), request[2]);
-      case "topic" -> topic(request[1]);
+      case "topic" -> printTopic(request[1]);
       case "produce" -> produce(request[1], Integer.parseInt(request[2]));
       case "produce-large" -> produceLarge(request[1], Integer.parseInt(request[2]));
       case "restrict" -> restrict(request[1], request[2]);
       case "transact" -> transact(request[1], Integer.parseInt(request[2]));
       case "consume" -> consume(request[1], request[2], Integer.parseInt(request[3]));
-      case "broker" -> options(ConfigResource.Type.BROKER, request[1], "bootstrap.servers");
-      case "controller" -> options(ConfigResource.Type.BROKER, request[1], "bootstrap.controllers");
-      case "topic-options" -> options(ConfigResource.Type.TOPIC, request[1], "bootstrap.servers");
-      case "nodes" -> nodes();
-      case "cluster-id" -> clusterId();
+      case "broker" -> printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.servers");
+      case "controller" ->
+        printConfigs(ConfigResource.Type.BROKER, request[1], "bootstrap.controllers");
+      case "topic-options" ->
+        printConfigs(ConfigResource.Type.TOPIC, request[1], "bootstrap.servers");
+      case "nodes" -> printBrokers();
+      case "cluster-id" -> printClusterId();
       default -> throw new IllegalArgumentException(request[0]);
     }
   }
 
-  private void quorum(int voters, int brokers) throws Exception {
+  private void awaitQuorum(int voters, int brokers) throws Exception {
     long end = System.nanoTime() + timeout.toNanos();
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       while (true) {
         QuorumInfo quorum = withRetries(() -> admin.describeMetadataQuorum().quorumInfo());
         Collection<Node> nodes = admin.describeCluster().nodes().get();
@@ -142,7 +144,7 @@ public final class LabClientMain {
             && quorum.voters().size() == voters
             && quorum.voters().stream().allMatch(voter -> voter.logEndOffset() > 0);
         if (together && nodes.size() == brokers) {
-          line(quorum.leaderId(), ids(quorum.voters()), ids(quorum.observers()));
+          printResponseLine(quorum.leaderId(), ids(quorum.voters()), ids(quorum.observers()));
           return;
         }
         if (System.nanoTime() > end) {
@@ -160,14 +162,15 @@ public final class LabClientMain {
   }
 
   private void create(String name) throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       CreateTopicsResult result =
           admin.createTopics(List.of(new NewTopic(name, Optional.empty(), Optional.empty())));
-      line(result.numPartitions(name).get(), result.replicationFactor(name).get());
+      printResponseLine(
+          result.numPartitions(name).get(), result.replicationFactor(name).get());
     }
   }
 
-  private void createAs(String[] request) throws Exception {
+  private void createTopicWithSettings(String[] request) throws Exception {
     Map<String, String> options = new LinkedHashMap<>();
     for (String option : List.of(request).subList(4, request.length)) {
       String[] parts = option.split("=", 2);
@@ -175,20 +178,20 @@ public final class LabClientMain {
     }
     NewTopic topic =
         new NewTopic(request[1], Integer.parseInt(request[2]), Short.parseShort(request[3]));
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       CreateTopicsResult result = admin.createTopics(List.of(topic.configs(options)));
-      line(
+      printResponseLine(
           result.numPartitions(request[1]).get(),
           result.replicationFactor(request[1]).get());
     }
   }
 
-  private void partitions(String name) throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
+  private void printPartitions(String name) throws Exception {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       TopicDescription topic =
           withRetries(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
       for (TopicPartitionInfo partition : topic.partitions()) {
-        line(
+        printResponseLine(
             partition.leader() == null ? -1 : partition.leader().id(),
             nodeIds(partition.replicas()),
             nodeIds(partition.isr()));
@@ -200,7 +203,7 @@ public final class LabClientMain {
     return nodes.stream().map(Node::idString).collect(Collectors.joining(","));
   }
 
-  private void with(String[] request) {
+  private void setConfigs(String[] request) {
     for (String option : List.of(request).subList(1, request.length)) {
       String[] parts = option.split("=", 2);
       more.put(parts[0], parts[1]);
@@ -208,7 +211,7 @@ public final class LabClientMain {
   }
 
   /** Replaces the client config, including the bootstrap servers, with the contents of a file. */
-  private void as(Path file) throws IOException {
+  private void loadConfig(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       options.load(reader);
@@ -222,8 +225,8 @@ public final class LabClientMain {
   }
 
   /** Describes a topic once, without retrying if it does not exist. */
-  private void reach(String name) throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
+  private void describeTopicOnce(String name) throws Exception {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       admin.describeTopics(List.of(name)).allTopicNames().get();
     }
   }
@@ -232,29 +235,30 @@ public final class LabClientMain {
     ConfigResource resource = new ConfigResource(type, request[1]);
     ConfigEntry option = new ConfigEntry(request[2], request[3]);
     AlterConfigOp set = new AlterConfigOp(option, AlterConfigOp.OpType.SET);
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
     }
   }
 
   private void addVoter(int id, String host) throws Exception {
     RaftVoterEndpoint endpoint = new RaftVoterEndpoint("CONTROLLER", host, 9093);
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       admin.addRaftVoter(id, Uuid.randomUuid(), Set.of(endpoint)).all().get();
     }
   }
 
-  private void topic(String name) throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
+  private void printTopic(String name) throws Exception {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       TopicDescription topic =
           withRetries(() -> admin.describeTopics(List.of(name)).allTopicNames()).get(name);
-      line(topic.partitions().size(), topic.partitions().get(0).replicas().size());
+      printResponseLine(
+          topic.partitions().size(), topic.partitions().get(0).replicas().size());
     }
   }
 
   private void produce(String topic, int records) throws Exception {
-    try (KafkaProducer<String, String> producer = producer(Map.of())) {
-      line(send(producer, topic, records));
+    try (KafkaProducer<String, String> producer = createProducer(Map.of())) {
+      printResponseLine(send(producer, topic, records));
     }
   }
 
@@ -263,11 +267,11 @@ public final class LabClientMain {
    * it.
    */
   private void produceLarge(String topic, int bytes) throws Exception {
-    try (KafkaProducer<String, String> producer = producer(Map.of())) {
+    try (KafkaProducer<String, String> producer = createProducer(Map.of())) {
       ProducerRecord<String, String> large = new ProducerRecord<>(topic, "\0".repeat(Long.BYTES));
       large.headers().add("large", new byte[bytes]);
       producer.send(large).get();
-      line(bytes);
+      printResponseLine(bytes);
     }
   }
 
@@ -276,18 +280,19 @@ public final class LabClientMain {
     AclBinding binding = new AclBinding(
         new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
         new AccessControlEntry(principal, "*", AclOperation.WRITE, AclPermissionType.ALLOW));
-    try (Admin admin = admin("bootstrap.servers")) {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       admin.createAcls(List.of(binding)).all().get();
     }
   }
 
   private void transact(String topic, int records) throws Exception {
-    try (KafkaProducer<String, String> producer = producer(Map.of("transactional.id", "lab"))) {
+    try (KafkaProducer<String, String> producer =
+        createProducer(Map.of("transactional.id", "lab"))) {
       producer.initTransactions();
       producer.beginTransaction();
       int sent = send(producer, topic, records);
       producer.commitTransaction();
-      line(sent);
+      printResponseLine(sent);
     }
   }
 
@@ -322,16 +327,17 @@ public final class LabClientMain {
       }
       consumer.commitSync();
     }
-    line(seen.size());
+    printResponseLine(seen.size());
   }
 
-  private void options(ConfigResource.Type type, String name, String by) throws Exception {
+  private void printConfigs(ConfigResource.Type type, String name, String by) throws Exception {
     ConfigResource resource = new ConfigResource(type, name);
-    try (Admin admin = admin(by)) {
+    try (Admin admin = createAdmin(by)) {
       withRetries(() -> admin.describeConfigs(List.of(resource)).all())
           .get(resource)
           .entries()
-          .forEach(entry -> line(entry.name(), String.valueOf(entry.value()), entry.source()));
+          .forEach(entry ->
+              printResponseLine(entry.name(), String.valueOf(entry.value()), entry.source()));
     }
   }
 
@@ -350,21 +356,21 @@ public final class LabClientMain {
     }
   }
 
-  private void nodes() throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
+  private void printBrokers() throws Exception {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
       for (Node node : admin.describeCluster().nodes().get()) {
-        line(node.id(), node.host(), node.port(), node.hasRack() ? node.rack() : "");
+        printResponseLine(node.id(), node.host(), node.port(), node.hasRack() ? node.rack() : "");
       }
     }
   }
 
-  private void clusterId() throws Exception {
-    try (Admin admin = admin("bootstrap.servers")) {
-      line(admin.describeCluster().clusterId().get());
+  private void printClusterId() throws Exception {
+    try (Admin admin = createAdmin("bootstrap.servers")) {
+      printResponseLine(admin.describeCluster().clusterId().get());
     }
   }
 
-  private void line(Object... fields) {
+  private void printResponseLine(Object... fields) {
     StringBuilder line = new StringBuilder();
     for (Object field : fields) {
       line.append(line.isEmpty() ? "" : "\t").append(String.valueOf(field).replaceAll("\\s+", " "));
@@ -372,11 +378,11 @@ public final class LabClientMain {
     answers.println(line);
   }
 
-  private Admin admin(String by) {
+  private Admin createAdmin(String by) {
     return Admin.create(clientOptions(by));
   }
 
-  private KafkaProducer<String, String> producer(Map<String, String> others) {
+  private KafkaProducer<String, String> createProducer(Map<String, String> others) {
     Properties options = clientOptions("bootstrap.servers");
     options.put("acks", "all");
     options.putAll(others);

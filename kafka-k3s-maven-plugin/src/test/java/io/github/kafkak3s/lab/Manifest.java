@@ -37,20 +37,20 @@ public record Manifest(Path path, String text, YamlNode root) {
       // Generated files hold one document each, but an extra manifest may hold several.
       return Pattern.compile("^---\\R", Pattern.MULTILINE)
           .splitAsStream(Files.readString(path))
-          .map(text -> new Manifest(path, text, document(path, text)));
+          .map(text -> new Manifest(path, text, parseDocument(path, text)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static YamlNode document(Path path, String text) {
+  private static YamlNode parseDocument(Path path, String text) {
     Findings findings = new Findings();
     return YamlReader.readOne(path.getFileName().toString(), text, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
   }
 
   /** Returns whether this object has the given kind. */
-  public boolean is(String kind) {
+  public boolean hasKind(String kind) {
     return root.textAt("kind").equals(kind);
   }
 }

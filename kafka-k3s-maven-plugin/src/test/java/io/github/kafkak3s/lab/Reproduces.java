@@ -42,13 +42,13 @@ public @interface Reproduces {
     public Stream<Arguments> provideArguments(
         ParameterDeclarations parameters, ExtensionContext context) {
       String asked = System.getProperty("kafka-k3s.lab", "");
-      return affected(from).stream()
+      return affectedReleases(from).stream()
           .filter(release -> asked.isEmpty() || List.of(asked.split(",")).contains(release))
           .map(Arguments::of);
     }
 
     /** Returns the available releases, starting at the given minor version. */
-    static List<String> affected(String from) {
+    static List<String> affectedReleases(String from) {
       return LabBundles.RELEASES.stream()
           .filter(release -> compare(release, from) >= 0)
           .toList();

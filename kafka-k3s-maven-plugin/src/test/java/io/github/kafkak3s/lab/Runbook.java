@@ -33,7 +33,7 @@ public record Runbook(String page, List<String> blocks) {
   }
 
   /** Returns the only block that contains a text, with {@code from, to} replacements applied. */
-  public String block(String text, String... edits) {
+  public String findBlock(String text, String... edits) {
     List<String> found = blocks.stream().filter(each -> each.contains(text)).toList();
     if (found.size() != 1) {
       throw new AssertionError(found.size() + " blocks of " + page + " hold " + text);

@@ -36,7 +36,7 @@ public final class TokenIssuer implements AutoCloseable {
   private static final int SECONDS = 600;
 
   private final KeyPair key;
-  private final Authority authority = Authority.ofTests(Authority.KeyKind.RSA);
+  private final Authority authority = Authority.createForTests(Authority.KeyKind.RSA);
   private final HttpsServer server;
 
   public TokenIssuer() throws GeneralSecurityException, IOException {
@@ -47,14 +47,15 @@ public final class TokenIssuer implements AutoCloseable {
     Identity identity = authority.issue(
         new X500Principal("CN=issuer"), List.of(), List.of(loopback.getHostAddress()));
     KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(new ByteArrayInputStream(identity.store(PASSWORD)), PASSWORD.toCharArray());
+    store.load(
+        new ByteArrayInputStream(identity.toPkcs12Keystore(PASSWORD)), PASSWORD.toCharArray());
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, PASSWORD.toCharArray());
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), null, null);
     server = HttpsServer.create(new InetSocketAddress(loopback, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
-    server.createContext("/keys", exchange -> answer(exchange, 200, keys()));
+    server.createContext("/keys", exchange -> sendResponse(exchange, 200, keySetJson()));
     server.createContext("/token", this::issue);
     server.start();
   }
@@ -66,7 +67,7 @@ public final class TokenIssuer implements AutoCloseable {
 
   /** Returns the CA certificate in PEM format. */
   public String authorityPem() throws GeneralSecurityException {
-    return Identity.pem(authority.certificate());
+    return Identity.toPem(authority.certificate());
   }
 
   /**
@@ -89,7 +90,7 @@ public final class TokenIssuer implements AutoCloseable {
     }
   }
 
-  private String keys() {
+  private String keySetJson() {
     RSAPublicKey known = (RSAPublicKey) key.getPublic();
     return "{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"test\",\"use\":\"sig\",\"n\":\"%s\",\"e\":\"%s\"}]}"
         .formatted(base64(known.getModulus()), base64(known.getPublicExponent()));
@@ -104,7 +105,7 @@ public final class TokenIssuer implements AutoCloseable {
             Base64.getDecoder().decode(sent.substring("Basic ".length())), StandardCharsets.UTF_8)
         .split(":");
     boolean isKnown = client[1].equals(SECRET);
-    answer(
+    sendResponse(
         exchange,
         isKnown ? 200 : 401,
         isKnown
@@ -113,7 +114,8 @@ public final class TokenIssuer implements AutoCloseable {
             : "{\"error\":\"invalid_client\"}");
   }
 
-  private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+  private static void sendResponse(HttpExchange exchange, int status, String text)
+      throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
     exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.sendResponseHeaders(status, bytes.length);

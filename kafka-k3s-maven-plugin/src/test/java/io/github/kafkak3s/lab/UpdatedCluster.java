@@ -38,7 +38,7 @@ public final class UpdatedCluster implements AutoCloseable {
     Path log = directory.resolve("client.log");
     client = new LabClient(
         cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log);
-    client.as(options());
+    client.loadConfig(clientConfigFile());
   }
 
   /** Starts every pod of a bundle and waits until all are ready. */
@@ -59,7 +59,7 @@ public final class UpdatedCluster implements AutoCloseable {
     }
   }
 
-  private Path options() throws Exception {
+  private Path clientConfigFile() throws Exception {
     return cluster.clientProperties(cluster.clientListener());
   }
 
@@ -79,7 +79,7 @@ public final class UpdatedCluster implements AutoCloseable {
   public LiveTraffic write(String topic) throws Exception {
     Path log = directory.resolve("traffic.log");
     List<String> arguments =
-        List.of(options().toString(), Long.toString(System.currentTimeMillis()));
+        List.of(clientConfigFile().toString(), Long.toString(System.currentTimeMillis()));
     return LiveTraffic.of(cluster.startChild(LiveTraffic.MAIN, "96m", arguments, log), log, topic);
   }
 
@@ -114,7 +114,7 @@ public final class UpdatedCluster implements AutoCloseable {
   /**
    * Runs a Kafka tool to describe under-replicated partitions and returns one line per partition.
    */
-  List<String> underReplicated(String mainClass, String... first) throws Exception {
+  List<String> listUnderReplicatedPartitions(String mainClass, String... first) throws Exception {
     List<String> arguments = new ArrayList<>(List.of(first));
     String server = cluster.bootstrapServers().get("CLIENT");
     arguments.addAll(

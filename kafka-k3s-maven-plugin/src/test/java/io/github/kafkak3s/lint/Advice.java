@@ -27,15 +27,15 @@ final class Advice {
   private static final Map<Pattern, Edit> EDITS = Map.ofEntries(
       edit(
           "^set KAFKA_HEAP_OPTS: (-Xms\\w+ -Xmx\\w+)(?:, and a memory limit of (\\w+))?",
-          Advice::heap),
-      edit("set enableServiceLinks: false in the pod template$", Advice::serviceLinks),
+          Advice::setHeap),
+      edit("set enableServiceLinks: false in the pod template$", Advice::disableServiceLinks),
       edit("^did you mean \"([\\w.]+)\"\\?$", Advice::rename),
       edit("^rename it to ([\\w.]+)(?:[:,]|$)", Advice::rename),
       edit("^remove (?:it|one of them)(?:$|:)", Advice::remove),
       edit("^remove (-[^ ,]+)(?:$|, and put exec)", Advice::removeArgument),
       edit("^remove \"(.+)\";", Advice::removeCommand),
       edit("^remove the flag", Advice::removeVoterFlag),
-      edit("^add --ignore-formatted to the command$", Advice::ignoreFormatted),
+      edit("^add --ignore-formatted to the command$", Advice::addIgnoreFormattedFlag),
       edit("^set ([\\w.]+=\\d+(?: and [\\w.]+=\\d+)*)$", Advice::set));
 
   private Advice() {}
@@ -86,7 +86,7 @@ final class Advice {
     return true;
   }
 
-  private static boolean heap(List<String> lines, int at, MatchResult help) {
+  private static boolean setHeap(List<String> lines, int at, MatchResult help) {
     String value = "\"" + help.group(1) + "\"";
     boolean isSet = false;
     for (int i = 0; i < lines.size(); i++) {
@@ -111,7 +111,7 @@ final class Advice {
     return isSet;
   }
 
-  private static boolean serviceLinks(List<String> lines, int at, MatchResult help) {
+  private static boolean disableServiceLinks(List<String> lines, int at, MatchResult help) {
     if (lines.get(at).contains("enableServiceLinks: true")) {
       lines.set(at, lines.get(at).replace("true", "false"));
       return true;
@@ -174,7 +174,7 @@ final class Advice {
     return !without.equals(line);
   }
 
-  private static boolean ignoreFormatted(List<String> lines, int at, MatchResult help) {
+  private static boolean addIgnoreFormattedFlag(List<String> lines, int at, MatchResult help) {
     String line = lines.get(at);
     lines.set(at, line.replaceFirst("format ", "format --ignore-formatted "));
     return !lines.get(at).equals(line);

@@ -58,18 +58,20 @@ class AdviceTest {
 
   @TestFactory
   Stream<DynamicTest> applyingHelpResolvesFinding() throws IOException {
-    return all(ONLY.isEmpty() ? List.of() : List.of(ONLY)).entrySet().stream()
+    return collectAppliedHelp(ONLY.isEmpty() ? List.of() : List.of(ONLY)).entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> check(each.getValue())));
   }
 
   @Test
   void appliesHelpOfEveryListedRule() throws IOException {
     Set<String> taken = new TreeSet<>(RULES_WITH_TESTED_HELP);
-    all(RULES_WITH_TESTED_HELP).keySet().forEach(name -> taken.remove(name.substring(0, 6)));
+    collectAppliedHelp(RULES_WITH_TESTED_HELP)
+        .keySet()
+        .forEach(name -> taken.remove(name.substring(0, 6)));
     assertEquals(Set.of(), taken);
   }
 
-  private static Map<String, AppliedHelp> all(List<String> ids) throws IOException {
+  private static Map<String, AppliedHelp> collectAppliedHelp(List<String> ids) throws IOException {
     Map<String, AppliedHelp> all = new TreeMap<>();
     for (String id : RuleCases.ids()) {
       if (ids.isEmpty() || ids.contains(id)) {
@@ -116,9 +118,9 @@ class AdviceTest {
   private static void check(AppliedHelp taken) {
     List<Finding> before = taken.before().findings();
     List<Finding> after = taken.after().findings();
-    List<String> left = messages(after, taken.finding());
+    List<String> left = matchingMessages(after, taken.finding());
     assertEquals(
-        messages(before, taken.finding()).size() - 1,
+        matchingMessages(before, taken.finding()).size() - 1,
         left.size(),
         () -> taken.finding().help() + " does not fix the finding:\n"
             + taken.after().texts().values());
@@ -131,7 +133,8 @@ class AdviceTest {
         .filter(other -> other.rule().equals(finding.rule()))
         .findFirst()
         .ifPresent(come::remove));
-    assertEquals("", shown(come), () -> taken.finding().help() + " leads to another finding");
+    assertEquals(
+        "", formatFindings(come), () -> taken.finding().help() + " leads to another finding");
     if (isUnread) {
       return;
     }
@@ -144,7 +147,7 @@ class AdviceTest {
    * Returns the messages of the findings that have the same rule, pointer and message as the given
    * finding.
    */
-  private static List<String> messages(List<Finding> findings, Finding given) {
+  private static List<String> matchingMessages(List<Finding> findings, Finding given) {
     return findings.stream()
         .filter(finding -> finding.rule().equals(given.rule()))
         .filter(finding -> finding.place().pointer().equals(given.place().pointer()))
@@ -153,7 +156,7 @@ class AdviceTest {
         .toList();
   }
 
-  private static String shown(List<Finding> findings) {
+  private static String formatFindings(List<Finding> findings) {
     return findings.stream()
         .map(finding -> finding + "\n  " + finding.help())
         .collect(Collectors.joining("\n"));

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.Yaml;
  */
 class ApiServerTest {
   private static final String MANIFESTS =
-      Resources.text(ApiServerTest.class, "/lint/api-server/manifests.yaml");
+      Resources.readText(ApiServerTest.class, "/lint/api-server/manifests.yaml");
 
   private final List<ListedRule> rules = Bundles.rules("KK1003", "KK1004", "KK1013");
 
@@ -32,10 +32,10 @@ class ApiServerTest {
     List<String> missed = new ArrayList<>();
     String object = "";
     for (String line :
-        Resources.text(ApiServerTest.class, "/lint/api-server/rejected.txt").split("\n")) {
+        Resources.readText(ApiServerTest.class, "/lint/api-server/rejected.txt").split("\n")) {
       if (!line.startsWith(" ")) {
         object = line;
-      } else if (findings(edited(object, line.strip())).isEmpty()) {
+      } else if (findings(applyEdit(object, line.strip())).isEmpty()) {
         missed.add(object + line);
       }
     }
@@ -48,7 +48,7 @@ class ApiServerTest {
         .toList();
   }
 
-  private static String edited(String object, String edit) {
+  private static String applyEdit(String object, String edit) {
     Yaml yaml = new Yaml();
     for (Object document :
         StreamSupport.stream(yaml.loadAll(MANIFESTS).spliterator(), false).toList()) {

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AppliedObjectsTest {
   @TestFactory
   Stream<DynamicTest> reportsFindingsOnAppliedObjects(@TempDir Path root) throws IOException {
-    String[] cases = Files.readString(CaseFiles.group("lint/applied.txt")).split("(?m)^== ", -1);
+    String[] cases =
+        Files.readString(CaseFiles.groupDirectory("lint/applied.txt")).split("(?m)^== ", -1);
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);
       return dynamicTest(
@@ -46,10 +47,12 @@ class AppliedObjectsTest {
    * Asserts that findings in a {@code secretGenerator} are attributed to a Secret, so that the
    * console masks their values.
    */
-  private static Finding masked(ObjectFinding found) {
+  private static Finding assertSecretIsMasked(ObjectFinding found) {
     if (found.place().pointer().startsWith("/secretGenerator/")) {
       assertEquals(
-          "Secret", Fingerprint.object(found).split(" ", -1)[0], found.place().toString());
+          "Secret",
+          Fingerprint.objectIdOf(found).split(" ", -1)[0],
+          found.place().toString());
     }
     return found.finding();
   }
@@ -67,10 +70,10 @@ class AppliedObjectsTest {
     for (ManifestSet set : Manifests.read(directory, "", faults)) {
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
       Bundles.check(ListedRule.all(), new LintInput(bundle, faults.sorted())).stream()
-          .map(AppliedObjectsTest::masked)
+          .map(AppliedObjectsTest::assertSecretIsMasked)
           .filter(finding -> finding.severity() != Severity.INFO
               && heading.contains(finding.rule().id()))
-          .forEach(finding -> found.add(RuleCase.shown(finding)));
+          .forEach(finding -> found.add(RuleCase.formatFinding(finding)));
     }
     assertEquals(tree.expected(), found);
   }

@@ -97,19 +97,20 @@ class BuiltValuesTest {
     return run.finish(LintSettings.DEFAULT);
   }
 
-  private static List<String> shown(List<Finding> findings) {
+  private static List<String> formatFindings(List<Finding> findings) {
     return findings.stream()
         .map(finding -> finding.place() + " " + finding.rule().id())
         .toList();
   }
 
-  private List<String> shortGrace(String kustomization) throws IOException {
-    return shown(lint(Map.of(LIVE, "resources: [../../base]\n" + kustomization), "KK7004"));
+  private List<String> shortGraceFindings(String kustomization) throws IOException {
+    return formatFindings(
+        lint(Map.of(LIVE, "resources: [../../base]\n" + kustomization), "KK7004"));
   }
 
   @Test
   void pointsAtPatchThatSetsValue() throws IOException {
-    assertEquals(List.of(LIVE + ":8:7 KK7004"), shortGrace("""
+    assertEquals(List.of(LIVE + ":8:7 KK7004"), shortGraceFindings("""
         patches:
         - patch: |-
             apiVersion: apps/v1
@@ -118,7 +119,7 @@ class BuiltValuesTest {
             spec: {template: {spec: {
               terminationGracePeriodSeconds: 5}}}
         """));
-    assertEquals(List.of(LIVE + ":6:13 KK7004"), shortGrace("""
+    assertEquals(List.of(LIVE + ":6:13 KK7004"), shortGraceFindings("""
         patchesJson6902:
         - target: {version: v1, group: apps, kind: StatefulSet, name: kafka}
           patch: |-
@@ -126,7 +127,7 @@ class BuiltValuesTest {
               path: /spec/template/spec/terminationGracePeriodSeconds
               value: 5
         """));
-    assertEquals(List.of(LIVE + ":6:11 KK7004"), shortGrace("""
+    assertEquals(List.of(LIVE + ":6:11 KK7004"), shortGraceFindings("""
         patchesStrategicMerge:
         - |-
           {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kafka}, spec: {
@@ -156,10 +157,10 @@ class BuiltValuesTest {
             spec:
               terminationGracePeriodSeconds: 5
         """);
-    assertEquals(List.of("quick/grace.yaml:7:7 KK7004"), shown(lint(texts, "KK7004")));
+    assertEquals(List.of("quick/grace.yaml:7:7 KK7004"), formatFindings(lint(texts, "KK7004")));
   }
 
-  private static Map<String, String> patched(String file, String spec) {
+  private static Map<String, String> overlayWithPatch(String file, String spec) {
     return Map.of(
         LIVE,
         "resources: [../../base]\npatches: [{path: " + file + "}]\n",
@@ -183,7 +184,7 @@ class BuiltValuesTest {
         """;
     assertEquals(
         List.of("overlays/live/env.yaml:11:11 KK2118", "overlays/live/env.yaml:14:18 KK7010"),
-        shown(lint(patched("env.yaml", env), "KK2118", "KK7010")));
+        formatFindings(lint(overlayWithPatch("env.yaml", env), "KK2118", "KK7010")));
   }
 
   @Test
@@ -198,14 +199,16 @@ class BuiltValuesTest {
         """;
     assertEquals(
         List.of(LIVE + ":3:32 KK9001", LIVE + ":6:3 KK2105"),
-        shown(lint(Map.of(LIVE, text), "KK2105", "KK9001")));
+        formatFindings(lint(Map.of(LIVE, text), "KK2105", "KK9001")));
   }
 
   @Test
   void namesOverlayWhenOnlyBuiltOutputHasProblem() throws IOException {
-    List<Finding> found = lint(patched("more.yaml", "  replicas: 2\n"), "KK2101", "KK7003");
+    List<Finding> found =
+        lint(overlayWithPatch("more.yaml", "  replicas: 2\n"), "KK2101", "KK7003");
     assertEquals(
-        List.of("base/kafka.yaml:13:7 KK7003", "base/kafka.yaml:17:11 KK2101"), shown(found));
+        List.of("base/kafka.yaml:13:7 KK7003", "base/kafka.yaml:17:11 KK2101"),
+        formatFindings(found));
     assertEquals(
         "the pods of StatefulSet kafka have no readiness probe", found.get(0).message());
     assertEquals(
@@ -218,7 +221,7 @@ class BuiltValuesTest {
     String base = BASE.replace("value: -Xmx512m", "value: off")
         .replace("terminationGracePeriodSeconds: 120", "hostNetwork: yes");
     Map<String, String> texts = Map.of("base/kafka.yaml", base, LIVE, "resources: [../../base]\n");
-    assertEquals(List.of("base/kafka.yaml:12:20 KK1004"), shown(lint(texts, "KK1004")));
+    assertEquals(List.of("base/kafka.yaml:12:20 KK1004"), formatFindings(lint(texts, "KK1004")));
   }
 
   @Test
@@ -252,14 +255,14 @@ class BuiltValuesTest {
 
   @Test
   void honoursBaselineAndIgnoreCommentsFromBase() throws IOException {
-    Map<String, String> texts = new TreeMap<>(patched("more.yaml", "  replicas: 2\n"));
+    Map<String, String> texts = new TreeMap<>(overlayWithPatch("more.yaml", "  replicas: 2\n"));
     LintReport report =
         lint(texts, Baseline.parse("baseline.txt", BASELINE, "./"), "KK2105", "KK7005");
-    assertEquals(List.of(), shown(report.findings()));
+    assertEquals(List.of(), formatFindings(report.findings()));
     assertEquals(2, report.baselined());
     texts.put(
         "base/kafka.yaml",
         BASE.replace("replicas: 1", "replicas: 1 # kafka-k3s:ignore KK2105 a test bed"));
-    assertEquals(List.of(), shown(lint(texts, "KK2105")));
+    assertEquals(List.of(), formatFindings(lint(texts, "KK2105")));
   }
 }

@@ -57,6 +57,6 @@ public final class Bundles {
   public static void lint(LintRun run, LintInput subject, LintSettings settings, Origin origin) {
     BundleFindings found = run.check(subject, origin);
     run.add(found, settings);
-    run.prove(found);
+    run.addProofs(found);
   }
 }

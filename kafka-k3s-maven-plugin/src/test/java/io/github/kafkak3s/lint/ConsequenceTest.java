@@ -83,13 +83,13 @@ class ConsequenceTest {
 
   private static void check(CauseFix mend) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(SeedCase.read().texts());
-    Map<String, String> causes = errors(texts);
+    Map<String, String> causes = causesOfErrors(texts);
     mend.effects().forEach(effect -> assertEquals(mend.cause(), causes.get(effect), effect));
 
     String text = texts.get(mend.file());
     assertTrue(text.contains(mend.from()), mend.from());
     texts.put(mend.file(), text.replace(mend.from(), mend.to()));
-    SortedSet<String> left = new TreeSet<>(errors(texts).keySet());
+    SortedSet<String> left = new TreeSet<>(causesOfErrors(texts).keySet());
     assertTrue(!left.contains(mend.cause()), mend.cause());
     left.retainAll(mend.effects());
     assertEquals(new TreeSet<>(), left);
@@ -98,7 +98,8 @@ class ConsequenceTest {
   /**
    * Maps each rule that reports an error to the rule that caused the error, or to an empty string.
    */
-  private static Map<String, String> errors(SortedMap<String, String> texts) throws IOException {
+  private static Map<String, String> causesOfErrors(SortedMap<String, String> texts)
+      throws IOException {
     return new RuleCase(texts, SeedCase.read().intent(), new TreeSet<>())
         .findings().stream()
             .filter(finding -> finding.severity() == Severity.ERROR)
@@ -128,14 +129,14 @@ class ConsequenceTest {
                 - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}
                 - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://localhost:9092"}
         """;
-    Map<String, String> causes = errors(new TreeMap<>(Map.of("broker.yaml", deployment)));
+    Map<String, String> causes = causesOfErrors(new TreeMap<>(Map.of("broker.yaml", deployment)));
     assertTrue(causes.containsKey("KK3019"));
     assertTrue(Collections.disjoint(causes.keySet(), List.of("KK3010", "KK4001", "KK4002")));
   }
 
   @Test
   void summaryCountsRootCauses() throws IOException {
-    LintRun run = run();
+    LintRun run = newLintRun();
     Bundles.lint(
         run, Bundles.of(SeedCase.read().texts(), SeedCase.read().intent()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
@@ -163,14 +164,14 @@ class ConsequenceTest {
         "kafka-secrets.yaml",
         (file, text) -> text.replace(
             "\n  ssl.key:", "\n  # kafka-k3s:ignore KK1001 made elsewhere\n  ssl.key:"));
-    LintRun run = run();
+    LintRun run = newLintRun();
     Bundles.lint(run, Bundles.of(texts, SeedCase.read().intent()), LintSettings.DEFAULT);
     assertEquals(
         "19 errors (12 causes), 29 warnings, 14 infos in 5 files; 1 suppressed",
         run.finish(LintSettings.DEFAULT).summary());
   }
 
-  private static LintRun run() {
+  private static LintRun newLintRun() {
     return new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
   }
 }

@@ -38,7 +38,7 @@ final class EditedObject {
     Object found = Map.of();
     for (YamlNode node :
         YamlReader.readAll(place.file(), text, YamlLimits.MANIFESTS, new Findings())) {
-      Object tree = mutable(YamlTrees.inOrder(node));
+      Object tree = mutableCopy(YamlTrees.toOrderedTree(node));
       documents.add(tree);
       found = node.line() <= place.line() ? tree : found;
     }
@@ -46,20 +46,22 @@ final class EditedObject {
     path = JsonPointer.tokens(place.pointer());
   }
 
-  private static Object mutable(Object tree) {
+  private static Object mutableCopy(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<String, Object> copy = new LinkedHashMap<>();
-      map.forEach((key, value) -> copy.put((String) key, mutable(value)));
+      map.forEach((key, value) -> copy.put((String) key, mutableCopy(value)));
       return copy;
     }
     return tree instanceof List<?> list
-        ? list.stream().map(EditedObject::mutable).collect(Collectors.toCollection(ArrayList::new))
+        ? list.stream()
+            .map(EditedObject::mutableCopy)
+            .collect(Collectors.toCollection(ArrayList::new))
         : tree;
   }
 
   /** Parses a YAML value from a help text. */
   static Object value(String text) {
-    return mutable(YamlTrees.inOrder(
+    return mutableCopy(YamlTrees.toOrderedTree(
         YamlReader.readOne("help", text, YamlLimits.MANIFESTS, new Findings()).orElseThrow()));
   }
 
@@ -69,11 +71,11 @@ final class EditedObject {
   }
 
   void add(Object document) {
-    documents.add(mutable(document));
+    documents.add(mutableCopy(document));
   }
 
   /** Returns the object of the given kind and name in the same file. */
-  Map<String, Object> other(String kind, String name) {
+  Map<String, Object> findObject(String kind, String name) {
     return documents.stream()
         .map(EditedObject::map)
         .filter(each -> kind.equals(each.get("kind"))
@@ -87,13 +89,13 @@ final class EditedObject {
    * spec.
    */
   Map<String, Object> copy(String kind, String name) {
-    Map<String, Object> copy = map(mutable(other(kind, name)));
+    Map<String, Object> copy = map(mutableCopy(findObject(kind, name)));
     nestedMap(copy, "metadata").put("name", name + "-clients");
     documents.add(copy);
     return nestedMap(copy, "spec");
   }
 
-  long workloads() {
+  long countWorkloads() {
     return documents.stream()
         .filter(each -> String.valueOf(map(each).get("kind")).matches("StatefulSet|Deployment"))
         .count();
@@ -104,7 +106,7 @@ final class EditedObject {
   }
 
   /** Returns the value at the given JSON pointer tokens, or null if there is none. */
-  private Object at(List<String> tokens) {
+  private Object valueAt(List<String> tokens) {
     Object value = object;
     for (String token : tokens) {
       value = value instanceof Map<?, ?> map
@@ -120,7 +122,7 @@ final class EditedObject {
     if (path.isEmpty()) {
       return false;
     }
-    Object parent = at(path.subList(0, path.size() - 1));
+    Object parent = valueAt(path.subList(0, path.size() - 1));
     String last = path.get(path.size() - 1);
     if (parent instanceof Map) {
       ((Map<String, Object>) parent).put(last, value);
@@ -135,7 +137,7 @@ final class EditedObject {
     if (path.isEmpty()) {
       return documents.remove(object);
     }
-    Object parent = at(path.subList(0, path.size() - 1));
+    Object parent = valueAt(path.subList(0, path.size() - 1));
     String last = path.get(path.size() - 1);
     return parent instanceof Map<?, ?> map
         ? map.remove(last) != null
@@ -149,22 +151,22 @@ final class EditedObject {
   Optional<Map<String, Object>> mapWithField(String field) {
     List<Step> above = ancestors();
     for (int i = above.size() - 1; i >= 0; i--) {
-      if (has(above.get(i), field)) {
+      if (mayHaveField(above.get(i), field)) {
         return Optional.of(above.get(i).map());
       }
     }
     Deque<Step> below = new ArrayDeque<>(above);
     while (!below.isEmpty()) {
       Step step = below.removeLast();
-      if (has(step, field)) {
+      if (mayHaveField(step, field)) {
         return Optional.of(step.map());
       }
-      step.map().forEach((name, value) -> next(step, name, value).ifPresent(below::addFirst));
+      step.map().forEach((name, value) -> stepInto(step, name, value).ifPresent(below::addFirst));
     }
     return Optional.empty();
   }
 
-  private static boolean has(Step step, String field) {
+  private static boolean mayHaveField(Step step, String field) {
     return step.map().containsKey(field)
         || step.type()
             .filter(type -> type.shape() != ApiFields.Shape.MAP && type.field(field) != null)
@@ -172,7 +174,7 @@ final class EditedObject {
   }
 
   private List<Step> ancestors() {
-    Optional<ApiFields.Type> kind = ApiFields.known()
+    Optional<ApiFields.Type> kind = ApiFields.instance()
         .kind(String.valueOf(object.get("apiVersion")), String.valueOf(object.get("kind")));
     List<Step> steps = new ArrayList<>(List.of(new Step(object, kind)));
     Object value = object;
@@ -180,7 +182,7 @@ final class EditedObject {
     for (String token : path) {
       if (value instanceof Map<?, ?> map) {
         value = map.get(token);
-        Optional<Step> next = next(last, token, value);
+        Optional<Step> next = stepInto(last, token, value);
         if (next.isPresent()) {
           last = next.get();
           steps.add(last);
@@ -201,7 +203,7 @@ final class EditedObject {
   /**
    * Returns a field's map value together with its schema type, or empty if the value is not a map.
    */
-  private static Optional<Step> next(Step step, String name, Object value) {
+  private static Optional<Step> stepInto(Step step, String name, Object value) {
     Optional<ApiFields.Type> type = step.type().map(each -> each.field(name));
     return value instanceof Map ? Optional.of(new Step(map(value), type)) : Optional.empty();
   }
@@ -238,11 +240,11 @@ final class EditedObject {
         object.get("kind").equals("Pod") ? List.of("spec") : List.of("spec", "template", "spec");
     int depth = templated.size() + 2;
     if (path.size() >= depth && path.get(templated.size()).endsWith("ontainers")) {
-      return List.of(map(at(path.subList(0, depth))));
+      return List.of(map(valueAt(path.subList(0, depth))));
     }
     List<Map<String, Object>> containers = new ArrayList<>();
     for (String field : List.of("containers", "initContainers")) {
-      if (at(templated) instanceof Map<?, ?> spec && spec.get(field) instanceof List<?> all) {
+      if (valueAt(templated) instanceof Map<?, ?> spec && spec.get(field) instanceof List<?> all) {
         all.forEach(each -> containers.add(map(each)));
       }
     }

@@ -34,11 +34,11 @@ final class FieldAdvice {
     EDITS.put(
         "^set ([A-Z][A-Z_]+)(?:: |=| to )(-Xms\\w+ -Xmx\\w+|\\S+?)" + END
             + "(?:, and a memory limit of (\\w+))?",
-        FieldAdvice::variable);
+        FieldAdvice::setVariable);
     EDITS.put(
         "^set (\\w+): (\\w+) in the (Service) ([\\w-]+)(, and add another one)?",
         (object, help) -> {
-          nestedMap(object.other(help.group(3), help.group(4)), "spec")
+          nestedMap(object.findObject(help.group(3), help.group(4)), "spec")
               .put(help.group(1), value(help.group(2)));
           if (help.group(5) != null) {
             object.copy(help.group(3), help.group(4)).remove(help.group(1));
@@ -66,7 +66,7 @@ final class FieldAdvice {
     EDITS.put(
         "^set ([a-z]\\w+(?:\\.\\w+)*): (\\{.+\\}|\\[.+\\]|[^ ,;]+)(?: and (\\w+): (\\{.+\\}|[^ ,;]+))?"
             + END,
-        FieldAdvice::field);
+        FieldAdvice::setField);
     EDITS.put(
         "^remove ([a-z]\\w+)" + END,
         (object, help) -> object
@@ -92,9 +92,10 @@ final class FieldAdvice {
     EDITS.put(
         "^use a startupProbe on the same port with periodSeconds (\\d+) and failureThreshold"
             + " (\\d+)$",
-        FieldAdvice::startupProbe);
-    EDITS.put("^add podAntiAffinity", FieldAdvice::antiAffinity);
-    EDITS.put("^add one PodDisruptionBudget with maxUnavailable: 1", FieldAdvice::budget);
+        FieldAdvice::addStartupProbe);
+    EDITS.put("^add podAntiAffinity", FieldAdvice::addAntiAffinity);
+    EDITS.put(
+        "^add one PodDisruptionBudget with maxUnavailable: 1", FieldAdvice::addDisruptionBudget);
     EDITS.put("^add tolerations for (\\S+) and (\\S+) with the effect (\\w+)", (object, help) -> {
       List<Object> tolerations = list(nestedMap(object.pod(), "spec"), "tolerations");
       for (int i = 1; i <= 2; i++) {
@@ -146,9 +147,10 @@ final class FieldAdvice {
     return map(entry).get("name");
   }
 
-  private static boolean variable(EditedObject object, MatchResult help) {
+  private static boolean setVariable(EditedObject object, MatchResult help) {
     if (object.text().contains(help.group(1) + "=")) {
-      return false; // A shell command sets the variable, so editing the container's env would have no effect.
+      return false; // A shell command sets the variable, so editing the container's env would have
+      // no effect.
     }
     for (Map<String, Object> container : object.containers()) {
       List<Object> env = env(container);
@@ -167,7 +169,7 @@ final class FieldAdvice {
     return !object.containers().isEmpty();
   }
 
-  private static boolean field(EditedObject object, MatchResult help) {
+  private static boolean setField(EditedObject object, MatchResult help) {
     for (int i = 1; i < help.groupCount() && help.group(i) != null; i += 2) {
       String[] names = help.group(i).split("\\.");
       Optional<Map<String, Object>> holder =
@@ -188,7 +190,7 @@ final class FieldAdvice {
     return true;
   }
 
-  private static boolean startupProbe(EditedObject object, MatchResult help) {
+  private static boolean addStartupProbe(EditedObject object, MatchResult help) {
     for (Map<String, Object> container : object.containers()) {
       Object given = container.get("livenessProbe");
       if (given != null) {
@@ -202,9 +204,10 @@ final class FieldAdvice {
     return true;
   }
 
-  private static boolean antiAffinity(EditedObject object, MatchResult help) {
-    if (object.workloads() > 1) {
-      return false; // This edit is not supported for several workloads, because the anti-affinity selector would have to match all of them.
+  private static boolean addAntiAffinity(EditedObject object, MatchResult help) {
+    if (object.countWorkloads() > 1) {
+      return false; // This edit is not supported for several workloads, because the anti-affinity
+      // selector would have to match all of them.
     }
     nestedMap(object.pod(), "spec", "affinity")
         .put(
@@ -219,7 +222,7 @@ final class FieldAdvice {
     return true;
   }
 
-  private static boolean budget(EditedObject object, MatchResult help) {
+  private static boolean addDisruptionBudget(EditedObject object, MatchResult help) {
     Map<String, Object> metadata = new LinkedHashMap<>(nestedMap(object.object(), "metadata"));
     metadata.keySet().retainAll(List.of("name", "namespace"));
     object.add(Map.of(

@@ -64,25 +64,25 @@ class LintRunTest {
   private static final Place OVERRIDE_LOCATION =
       new Place("kafka.yaml", 9, 5, "/spec/lint/rules/KK7004");
 
-  private static LintRun run(Baseline baseline, boolean keepsAll) {
+  private static LintRun newLintRun(Baseline baseline, boolean keepsAll) {
     return new LintRun(Bundles.rules("KK7004", "KK9001"), TODAY, baseline, keepsAll);
   }
 
   private static LintReport lint(String text, LintSettings settings, Baseline baseline) {
-    LintRun run = run(baseline, false);
+    LintRun run = newLintRun(baseline, false);
     Bundles.lint(run, Bundles.of("a", Map.of("kafka.yaml", text), GENERATED), settings);
     return run.finish(settings);
   }
 
   private static List<String> lint(String text) {
-    return shown(lint(text, LintSettings.DEFAULT, Baseline.none()));
+    return formatFindings(lint(text, LintSettings.DEFAULT, Baseline.none()));
   }
 
-  private static List<String> shown(LintReport report) {
-    return report.findings().stream().map(RuleCase::shown).toList();
+  private static List<String> formatFindings(LintReport report) {
+    return report.findings().stream().map(RuleCase::formatFinding).toList();
   }
 
-  private static String with(String line, String comment) {
+  private static String brokerWithComment(String line, String comment) {
     return BROKER.replace(line, line + " " + comment);
   }
 
@@ -90,7 +90,8 @@ class LintRunTest {
   void countsFindingsBySeverity() {
     LintReport report = lint(BROKER, LintSettings.DEFAULT, Baseline.none());
     assertEquals(
-        List.of("a/kafka.yaml:8 KK7004 warning", "a/kafka.yaml:11 KK9001 error"), shown(report));
+        List.of("a/kafka.yaml:8 KK7004 warning", "a/kafka.yaml:11 KK9001 error"),
+        formatFindings(report));
     assertEquals(Map.of(ERROR, 1, WARNING, 1, INFO, 0), report.counts());
     assertEquals(1, report.causes());
     assertTrue(report.isFailure());
@@ -118,14 +119,14 @@ class LintRunTest {
         "overlays/prod/kustomization.yaml", "resources: [../../base]\n");
     List<ManifestSet> sets = read(directory, texts);
     assertEquals(2, sets.size());
-    LintRun run = run(Baseline.none(), false);
+    LintRun run = newLintRun(Baseline.none(), false);
     for (ManifestSet set : sets) {
       ManifestModel overlay = ManifestModel.of(set, LintContext.NONE, new OptionCatalogues());
       Bundles.lint(run, new LintInput(overlay, List.of()), LintSettings.DEFAULT);
     }
     assertEquals(
         List.of("base/kafka.yaml:8 KK7004 warning", "base/kafka.yaml:11 KK9001 warning"),
-        shown(run.finish(LintSettings.DEFAULT)));
+        formatFindings(run.finish(LintSettings.DEFAULT)));
   }
 
   @Test
@@ -157,10 +158,12 @@ class LintRunTest {
   void ignoreCommentAppliesToSameOrNextLine() {
     String image = "apache/kafka:latest";
     List<String> rest = List.of("a/kafka.yaml:8 KK7004 warning");
-    assertEquals(rest, lint(with(image, "# kafka-k3s:ignore KK9001 a test bed")));
-    assertEquals(rest, lint(with(image, "#kafka-k3s:ignore mutable-image -- a test bed")));
+    assertEquals(rest, lint(brokerWithComment(image, "# kafka-k3s:ignore KK9001 a test bed")));
     assertEquals(
-        rest, lint(with(image, "# kafka-k3s:ignore KK9001 until=2027-01-31 the last day")));
+        rest, lint(brokerWithComment(image, "#kafka-k3s:ignore mutable-image -- a test bed")));
+    assertEquals(
+        rest,
+        lint(brokerWithComment(image, "# kafka-k3s:ignore KK9001 until=2027-01-31 the last day")));
     String both = BROKER
         .replace("        image", "        # kafka-k3s:ignore KK9001 a test bed\n        image")
         .replace("    spec:", "    # kafka-k3s:ignore KK7004 it holds no data\n    spec:");
@@ -187,12 +190,13 @@ class LintRunTest {
   void partialRunDoesNotReportUnusedSuppressions() {
     Map<String, String> comment =
         Map.of("kafka.yaml", "# kafka-k3s:ignore KK9002 for prod\nx: 1\n");
-    LintRun part = run(Baseline.none(), false);
+    LintRun part = newLintRun(Baseline.none(), false);
     part.addComments(comment);
-    assertEquals(List.of(), shown(part.finishPart()));
-    LintRun whole = run(Baseline.none(), false);
+    assertEquals(List.of(), formatFindings(part.finishPartialRun()));
+    LintRun whole = newLintRun(Baseline.none(), false);
     whole.addComments(comment);
-    assertEquals(List.of("kafka.yaml:1 KK0009 warning"), shown(whole.finish(LintSettings.DEFAULT)));
+    assertEquals(
+        List.of("kafka.yaml:1 KK0009 warning"), formatFindings(whole.finish(LintSettings.DEFAULT)));
     assertEquals(Set.of(new Place("kafka.yaml", 1, 1, "")), whole.unusedSuppressionLocations());
   }
 
@@ -201,8 +205,9 @@ class LintRunTest {
     Origin original = value -> Optional.of(new Origin.Source(
         new Place("k8s/own.yaml", value.place().line() - 1, value.place().column(), ""), false));
     String text = "# header\n"
-        + with("image: apache/kafka:latest", "# kafka-k3s:ignore KK9001,KK9002 a test bed");
-    LintRun run = run(Baseline.none(), false);
+        + brokerWithComment(
+            "image: apache/kafka:latest", "# kafka-k3s:ignore KK9001,KK9002 a test bed");
+    LintRun run = newLintRun(Baseline.none(), false);
     Bundles.lint(
         run,
         Bundles.of("a", Map.of("kafka.yaml", text), LintContext.NONE),
@@ -210,7 +215,7 @@ class LintRunTest {
         original);
     assertEquals(
         List.of("k8s/own.yaml:8 KK7004 warning", "k8s/own.yaml:11 KK0009 warning"),
-        shown(run.finish(LintSettings.DEFAULT)));
+        formatFindings(run.finish(LintSettings.DEFAULT)));
   }
 
   @Test
@@ -249,7 +254,8 @@ class LintRunTest {
         example.replace("KK9005", "KK1005"));
     LintRun run = new LintRun(Bundles.rules("KK9005"), TODAY, Baseline.none(), false);
     Bundles.lint(run, Bundles.of("a", texts, LintContext.NONE), LintSettings.DEFAULT);
-    assertEquals(List.of("a/other.yaml:2 KK9005 warning"), shown(run.finish(LintSettings.DEFAULT)));
+    assertEquals(
+        List.of("a/other.yaml:2 KK9005 warning"), formatFindings(run.finish(LintSettings.DEFAULT)));
   }
 
   @Test
@@ -263,13 +269,15 @@ class LintRunTest {
         "# kafka-k3s:ignore KK7004 of another line",
         "# kafka-k3s:ignore KK9999 of no rule",
         "# kafka-k3s:ignore")) {
-      List<String> found = lint(with(image, comment));
+      List<String> found = lint(brokerWithComment(image, comment));
       assertTrue(found.contains(unmoved), comment);
       assertTrue(found.contains("a/kafka.yaml:11 KK0009 warning"), comment + found);
       assertEquals(3, found.size(), comment);
     }
     assertEquals(
-        2, lint(with(image, "# see kafka-k3s:ignore KK9001 in the manual")).size());
+        2,
+        lint(brokerWithComment(image, "# see kafka-k3s:ignore KK9001 in the manual"))
+            .size());
   }
 
   @Test
@@ -277,15 +285,17 @@ class LintRunTest {
     LintSettings settings = settings("KK7004", Optional.of(ERROR), "outages cost us");
     assertEquals(
         List.of("a/kafka.yaml:8 KK7004 error", "a/kafka.yaml:11 KK9001 error"),
-        shown(lint(BROKER, settings, Baseline.none())));
+        formatFindings(lint(BROKER, settings, Baseline.none())));
     assertEquals(
         List.of("a/kafka.yaml:11 KK9001 error"),
-        shown(lint(BROKER, settings("short-grace", Optional.empty(), "no data"), Baseline.none())));
+        formatFindings(
+            lint(BROKER, settings("short-grace", Optional.empty(), "no data"), Baseline.none())));
     String calm = BROKER.replace(
         "      containers", "      terminationGracePeriodSeconds: 90\n      containers");
     assertEquals(
         List.of("a/kafka.yaml:12 KK9001 error", "kafka.yaml:9 KK0009 warning"),
-        shown(lint(calm, settings("KK7004", Optional.empty(), "no data"), Baseline.none())));
+        formatFindings(
+            lint(calm, settings("KK7004", Optional.empty(), "no data"), Baseline.none())));
     assertEquals(
         3,
         lint(BROKER, settings("KK7004", Optional.empty(), " "), Baseline.none()).total());
@@ -308,7 +318,7 @@ class LintRunTest {
     LintSettings ignoredInfos =
         new LintSettings(Map.of(), Optional.of(INFO), Set.of("KK9001", "KK7004"), false);
     LintReport report = lint(tagged, ignoredInfos, Baseline.none());
-    assertEquals(List.of(grace), shown(report));
+    assertEquals(List.of(grace), formatFindings(report));
     assertEquals(0, report.counts().get(INFO));
     assertEquals(
         2,
@@ -316,14 +326,14 @@ class LintRunTest {
         "errors are never ignored as infos");
     // An existing suppression of an ignored info is not reported as unused.
     String suppressed = tagged.replace(":4.3.1", ":4.3.1 # kafka-k3s:ignore KK9001 a test bed");
-    assertEquals(List.of(grace), shown(lint(suppressed, ignoredInfos, Baseline.none())));
-    LintRun before = run(Baseline.none(), true);
+    assertEquals(List.of(grace), formatFindings(lint(suppressed, ignoredInfos, Baseline.none())));
+    LintRun before = newLintRun(Baseline.none(), true);
     Bundles.lint(
         before,
         Bundles.of("a", Map.of("kafka.yaml", tagged), LintContext.NONE),
         LintSettings.DEFAULT);
     Baseline baseline = Baseline.parse("baseline.txt", before.baselineText("", "./"), "./");
-    assertEquals(List.of(), shown(lint(tagged, ignoredInfos, baseline)));
+    assertEquals(List.of(), formatFindings(lint(tagged, ignoredInfos, baseline)));
     for (Optional<Severity> weight : List.of(Optional.of(ERROR), Optional.<Severity>empty())) {
       LintSettings decided = new LintSettings(
           settings("KK9001", weight, "why").rules(),
@@ -332,7 +342,7 @@ class LintRunTest {
           false);
       assertEquals(
           weight.isEmpty() ? List.of(grace) : List.of(grace, "a/kafka.yaml:11 KK9001 error"),
-          shown(lint(tagged, decided, Baseline.none())));
+          formatFindings(lint(tagged, decided, Baseline.none())));
     }
   }
 
@@ -368,12 +378,13 @@ class LintRunTest {
         false);
     Bundles.lint(after, subject, LintSettings.DEFAULT);
     assertEquals(
-        List.of("a/kafka.yaml:18 KK6011 warning"), shown(after.finish(LintSettings.DEFAULT)));
+        List.of("a/kafka.yaml:18 KK6011 warning"),
+        formatFindings(after.finish(LintSettings.DEFAULT)));
   }
 
   @Test
   void baselineMatchesMovedLinesButNotChangedValues() {
-    LintRun first = run(Baseline.none(), true);
+    LintRun first = newLintRun(Baseline.none(), true);
     Bundles.lint(
         first,
         Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE),
@@ -383,30 +394,31 @@ class LintRunTest {
     String moved = "# a comment\n\n" + BROKER.replace("  replicas: 2", "  # two\n  replicas: 2");
     assertEquals(BROKER.lines().count() + 3, moved.lines().count());
     LintReport same = lint(moved, LintSettings.DEFAULT, Baseline.parse("baseline.txt", text, "./"));
-    assertEquals(List.of(), shown(same));
+    assertEquals(List.of(), formatFindings(same));
     assertEquals(2, same.baselined());
     assertFalse(same.isFailure());
     String other = BROKER.replace("apache/kafka:latest", "apache/kafka");
     assertEquals(
         List.of("a/kafka.yaml:11 KK9001 error", "baseline.txt:3 KK0009 warning"),
-        shown(lint(other, LintSettings.DEFAULT, Baseline.parse("baseline.txt", text, "./"))));
+        formatFindings(
+            lint(other, LintSettings.DEFAULT, Baseline.parse("baseline.txt", text, "./"))));
   }
 
   @Test
   void baselineMatchesAfterSeverityChange() {
-    LintRun before = run(Baseline.none(), true);
+    LintRun before = newLintRun(Baseline.none(), true);
     Bundles.lint(
         before, Bundles.of("a", Map.of("kafka.yaml", BROKER), GENERATED), LintSettings.DEFAULT);
     Baseline baseline = Baseline.parse("baseline.txt", before.baselineText("", "./"), "./");
-    LintRun now = run(baseline, false);
+    LintRun now = newLintRun(baseline, false);
     Bundles.lint(
         now, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
-    assertEquals(List.of(), shown(now.finish(LintSettings.DEFAULT)));
+    assertEquals(List.of(), formatFindings(now.finish(LintSettings.DEFAULT)));
   }
 
   @Test
   void severalDirectoriesShareOneBaselineFile() {
-    LintRun run = run(Baseline.none(), true);
+    LintRun run = newLintRun(Baseline.none(), true);
     Bundles.lint(
         run, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
     String orders = run.baselineText("", "orders/");
@@ -414,38 +426,40 @@ class LintRunTest {
     assertEquals(5, both.lines().count(), both);
     assertTrue(both.lines().toList().containsAll(orders.lines().toList()), both);
     assertEquals(both, run.baselineText(both, "orders/"));
-    LintRun mended = run(Baseline.none(), true);
+    LintRun mended = newLintRun(Baseline.none(), true);
     assertEquals(orders, mended.baselineText(both, "billing/"));
     String calm = BROKER.replace("apache/kafka:latest", "apache/kafka:4.1.1");
     assertEquals(
         List.of("a/kafka.yaml:11 KK9001 info", "baseline.txt:5 KK0009 warning"),
-        shown(lint(calm, LintSettings.DEFAULT, Baseline.parse("baseline.txt", both, "orders/"))));
+        formatFindings(
+            lint(calm, LintSettings.DEFAULT, Baseline.parse("baseline.txt", both, "orders/"))));
   }
 
   @Test
   void readsBaselineInOlderFormat() {
-    LintRun run = run(Baseline.none(), true);
+    LintRun run = newLintRun(Baseline.none(), true);
     Bundles.lint(
         run, Bundles.of("a", Map.of("kafka.yaml", BROKER), LintContext.NONE), LintSettings.DEFAULT);
     String now = run.baselineText("", "./");
     String before = now.replace(" ./ ", " ");
     assertEquals(
         List.of(),
-        shown(lint(BROKER, LintSettings.DEFAULT, Baseline.parse("baseline.txt", before, "./"))));
+        formatFindings(
+            lint(BROKER, LintSettings.DEFAULT, Baseline.parse("baseline.txt", before, "./"))));
     assertEquals(now, run.baselineText(before, "./"));
   }
 
   @Test
   void staleOutputIsNeverBaselined() {
     Finding stale = new Finding(STALE_OUTPUT, ERROR, Place.ofFile("kafka.yaml"), "it is stale", "");
-    LintRun first = run(Baseline.none(), true);
+    LintRun first = newLintRun(Baseline.none(), true);
     first.add(stale, LintSettings.DEFAULT);
     assertEquals(1, first.baselineText("", "./").lines().count());
   }
 
   @Test
   void keepsMostSevereFindingsAndCountsAllWhenOverLimit() {
-    LintRun run = run(Baseline.none(), false);
+    LintRun run = newLintRun(Baseline.none(), false);
     for (int i = 0; i < LintRun.MAX_FINDINGS + 10; i++) {
       Bundles.lint(
           run, Bundles.of("b" + i, Map.of("kafka.yaml", BROKER), GENERATED), LintSettings.DEFAULT);
@@ -464,12 +478,12 @@ class LintRunTest {
 
   @Test
   void reportsFindingOutsideAnyBundle() {
-    LintRun run = run(Baseline.none(), false);
+    LintRun run = newLintRun(Baseline.none(), false);
     Finding finding = new Finding(
         RuleTable.rule("KK7004"), WARNING, Place.ofFile("deploy/x.yaml"), "it is stale", "");
     run.add(finding, LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
-    assertEquals(List.of("deploy/x.yaml:0 KK7004 warning"), shown(report));
+    assertEquals(List.of("deploy/x.yaml:0 KK7004 warning"), formatFindings(report));
     assertEquals("deploy/x.yaml", report.findings().get(0).identity().object());
   }
 
@@ -488,7 +502,7 @@ class LintRunTest {
     Bundles.lint(run, Bundles.of("a", Map.of("kafka.yaml", number), LintContext.NONE), settings);
     assertEquals(Set.of(), run.unusedSuppressionLocations());
     LintReport report = run.finish(settings);
-    assertEquals(List.of(), shown(report));
+    assertEquals(List.of(), formatFindings(report));
     assertEquals(1, report.suppressed());
   }
 
@@ -496,11 +510,14 @@ class LintRunTest {
   void baselineEntryOfRetiredRuleMatchesItsSuccessor() {
     String number = BROKER.replace("        image", "        args: [3]\n        image");
     LintInput subject = Bundles.of("a", Map.of("kafka.yaml", number), LintContext.NONE);
-    String key = Bundles.check(Bundles.rules("KK1004"), subject).get(0).keyed().key();
+    String key = Bundles.check(Bundles.rules("KK1004"), subject)
+        .get(0)
+        .withFingerprintKey()
+        .key();
     String before = Fingerprint.of(key.replace("KK1004", "KK9013")) + " ./ KK9013 kafka\n";
     Baseline baseline = Baseline.parse("b.txt", before, "./");
     LintRun run = new LintRun(Bundles.rules("KK1004"), TODAY, baseline, false);
     Bundles.lint(run, subject, LintSettings.DEFAULT);
-    assertEquals(List.of(), shown(run.finish(LintSettings.DEFAULT)));
+    assertEquals(List.of(), formatFindings(run.finish(LintSettings.DEFAULT)));
   }
 }

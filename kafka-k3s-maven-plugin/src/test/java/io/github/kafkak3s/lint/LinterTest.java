@@ -53,15 +53,15 @@ class LinterTest {
       return new StubRule(rule, true, precedes, causes, reports);
     }
 
-    StubRule before(String other) {
+    StubRule superseding(String other) {
       return new StubRule(rule, isPerValue, List.of(Precedence.parse(other)), causes, reports);
     }
 
-    StubRule after(String cause) {
+    StubRule causedBy(String cause) {
       return new StubRule(rule, isPerValue, precedes, List.of(cause), reports);
     }
 
-    ListedRule listed() {
+    ListedRule toListedRule() {
       return new ListedRule(
           rule,
           rule.severity(),
@@ -73,17 +73,17 @@ class LinterTest {
     }
   }
 
-  private static Place at(int line, String pointer) {
+  private static Place placeAt(int line, String pointer) {
     return new Place("x.yaml", line, 3, pointer);
   }
 
   private static List<String> lint(StubRule... rules) {
-    return findings(rules).stream().map(RuleCase::shown).toList();
+    return findings(rules).stream().map(RuleCase::formatFinding).toList();
   }
 
   private static List<Finding> findings(StubRule... rules) {
     LintInput subject = Bundles.of(Map.of("x.yaml", TEXT), LintContext.NONE);
-    return Bundles.check(Stream.of(rules).map(StubRule::listed).toList(), subject).stream()
+    return Bundles.check(Stream.of(rules).map(StubRule::toListedRule).toList(), subject).stream()
         .map(ObjectFinding::finding)
         .toList();
   }
@@ -91,23 +91,26 @@ class LinterTest {
   @Test
   void keepsOneFindingPerObject() {
     StubRule rule = new StubRule("KK1001", reporter -> {
-      reporter.at(at(12, "/data/a"), "third");
-      reporter.at(at(6, "/data/b"), "second");
-      reporter.at(at(5, "/data/a"), "first").severity(WARNING);
+      reporter.at(placeAt(12, "/data/a"), "third");
+      reporter.at(placeAt(6, "/data/b"), "second");
+      reporter.at(placeAt(5, "/data/a"), "first").severity(WARNING);
     });
     assertEquals(List.of("x.yaml:6 KK1001 error", "x.yaml:12 KK1001 error"), lint(rule));
     Finding worst = findings(rule).get(0);
     assertEquals("second", worst.message());
-    assertEquals(List.of(new Related(at(5, "/data/a"), "first")), worst.related());
+    assertEquals(List.of(new Related(placeAt(5, "/data/a"), "first")), worst.related());
     assertEquals(3, lint(rule.perValue()).size());
   }
 
   @Test
   void keepsFindingWithWorstImpactPerObject() {
     StubRule rule = new StubRule("KK5014", reporter -> {
-      reporter.at(at(5, "/data/a"), "clients").impact(Impact.CANNOT_SERVE);
-      reporter.at(at(6, "/data/b"), "brokers").impact(Impact.CANNOT_REPLICATE);
-      reporter.at(at(6, "/data/b"), "a warning").impact(Impact.RECORDS_LOST).severity(WARNING);
+      reporter.at(placeAt(5, "/data/a"), "clients").impact(Impact.CANNOT_SERVE);
+      reporter.at(placeAt(6, "/data/b"), "brokers").impact(Impact.CANNOT_REPLICATE);
+      reporter
+          .at(placeAt(6, "/data/b"), "a warning")
+          .impact(Impact.RECORDS_LOST)
+          .severity(WARNING);
     });
     assertEquals(
         List.of("brokers"), findings(rule).stream().map(Finding::message).toList());
@@ -117,75 +120,78 @@ class LinterTest {
   void serviceScopeComparesHostsAndIgnoresMessages() {
     StubRule exact = new StubRule(
         "KK5016",
-        reporter -> reporter.at(at(5, "/data/a"), "controller.quorum.voters").host("a-0.peers"));
+        reporter ->
+            reporter.at(placeAt(5, "/data/a"), "controller.quorum.voters").host("a-0.peers"));
     StubRule other = new StubRule("KK5002", reporter -> {
-      reporter.at(at(5, "/data/a"), "controller.quorum.voters").host("a-0.other");
-      reporter.at(at(6, "/data/b"), "a Service").host("kafka.peers.svc");
-      reporter.at(at(12, "/data/a"), "the same Service").host("a-1.peers.shop.svc.cluster.local");
+      reporter.at(placeAt(5, "/data/a"), "controller.quorum.voters").host("a-0.other");
+      reporter.at(placeAt(6, "/data/b"), "a Service").host("kafka.peers.svc");
+      reporter
+          .at(placeAt(12, "/data/a"), "the same Service")
+          .host("a-1.peers.shop.svc.cluster.local");
     });
     assertEquals(
         List.of("x.yaml:5 KK5002 error", "x.yaml:5 KK5016 error", "x.yaml:6 KK5002 error"),
-        lint(exact.before("service:KK5002"), other.perValue()));
+        lint(exact.superseding("service:KK5002"), other.perValue()));
   }
 
   @Test
   void moreSpecificRuleWinsForSameValue() {
-    StubRule exact = new StubRule("KK3001", reporter -> reporter.at(at(5, "/data/a"), "x"));
+    StubRule exact = new StubRule("KK3001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
     StubRule other = new StubRule("KK3009", reporter -> {
-      reporter.at(at(5, "/data/a"), "same");
-      reporter.at(at(6, "/data/b"), "another value");
+      reporter.at(placeAt(5, "/data/a"), "same");
+      reporter.at(placeAt(6, "/data/b"), "another value");
     });
     assertEquals(
         List.of("x.yaml:5 KK3001 error", "x.yaml:6 KK3009 error"),
-        lint(other.perValue(), exact.before("KK3009")));
+        lint(other.perValue(), exact.superseding("KK3009")));
   }
 
   @Test
   void distinguishesValuesAtSameLocationByName() {
-    StubRule exact =
-        new StubRule("KK3001", reporter -> reporter.at(at(5, "/data/a"), "x").about("node.id"));
+    StubRule exact = new StubRule(
+        "KK3001", reporter -> reporter.at(placeAt(5, "/data/a"), "x").about("node.id"));
     StubRule other = new StubRule("KK3009", reporter -> {
-      reporter.at(at(5, "/data/a"), "same").about("node.id");
-      reporter.at(at(5, "/data/a"), "another").about("log.dirs");
+      reporter.at(placeAt(5, "/data/a"), "same").about("node.id");
+      reporter.at(placeAt(5, "/data/a"), "another").about("log.dirs");
     });
-    StubRule first = exact.perValue().before("KK3009");
+    StubRule first = exact.perValue().superseding("KK3009");
     assertEquals(2, lint(first, other.perValue()).size());
   }
 
   @Test
   void moreSpecificRuleWinsForSameObject() {
-    StubRule exact = new StubRule("KK4001", reporter -> reporter.at(at(5, "/data/a"), "x"));
+    StubRule exact = new StubRule("KK4001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
     StubRule other = new StubRule("KK3002", reporter -> {
-      reporter.at(at(6, "/data/b"), "same object");
-      reporter.at(at(12, "/data/a"), "another object");
+      reporter.at(placeAt(6, "/data/b"), "same object");
+      reporter.at(placeAt(12, "/data/a"), "another object");
     });
     assertEquals(
         List.of("x.yaml:5 KK4001 error", "x.yaml:12 KK3002 error"),
-        lint(other, exact.before("object:KK3002")));
+        lint(other, exact.superseding("object:KK3002")));
   }
 
   @Test
   void supersededFindingDoesNotHideOthers() {
-    StubRule most = new StubRule("KK4001", reporter -> reporter.at(at(5, "/data/a"), "x"));
-    StubRule more = new StubRule("KK3002", reporter -> reporter.at(at(5, "/data/a"), "x"));
-    StubRule least = new StubRule("KK3004", reporter -> reporter.at(at(5, "/data/a"), "x"));
+    StubRule most = new StubRule("KK4001", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule more = new StubRule("KK3002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule least = new StubRule("KK3004", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
     assertEquals(
         List.of("x.yaml:5 KK3004 error", "x.yaml:5 KK4001 error"),
-        lint(more.before("KK3004"), most.before("KK3002"), least));
+        lint(more.superseding("KK3004"), most.superseding("KK3002"), least));
   }
 
   @Test
   void linksEffectsToTheirCause() {
-    StubRule cause = new StubRule("KK2101", reporter -> reporter.at(at(5, "/data/a"), "x"));
-    StubRule effect =
-        new StubRule("KK2102", reporter -> reporter.at(at(6, "/data/b"), "y")).after("KK2101");
-    StubRule told =
-        new StubRule("KK1002", reporter -> reporter.at(at(12, "/data/a"), "z").causedBy("KK1001"));
+    StubRule cause = new StubRule("KK2101", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule effect = new StubRule("KK2102", reporter -> reporter.at(placeAt(6, "/data/b"), "y"))
+        .causedBy("KK2101");
+    StubRule told = new StubRule(
+        "KK1002", reporter -> reporter.at(placeAt(12, "/data/a"), "z").causedBy("KK1001"));
     assertEquals(
         List.of("", "KK2101", ""),
         findings(cause, effect, told).stream().map(Finding::cause).toList());
     assertEquals(List.of(""), findings(effect).stream().map(Finding::cause).toList());
-    StubRule root = new StubRule("KK1001", reporter -> reporter.at(at(6, "/data/b"), "x"));
+    StubRule root = new StubRule("KK1001", reporter -> reporter.at(placeAt(6, "/data/b"), "x"));
     assertEquals(
         List.of("", "KK1001"), findings(root, told).stream().map(Finding::cause).toList());
   }
@@ -194,7 +200,7 @@ class LinterTest {
   void lowersAvailabilityImpactForSingleNode() {
     Rule rule = StubRule.rule("KK7004", Impact.UNAVAILABLE, WARNING);
     StubRule grace =
-        new StubRule(rule, false, List.of(), List.of(), told -> told.at(at(5, ""), "x"));
+        new StubRule(rule, false, List.of(), List.of(), told -> told.at(placeAt(5, ""), "x"));
     String pods = """
         apiVersion: apps/v1
         kind: StatefulSet
@@ -209,7 +215,8 @@ class LinterTest {
         Map.of(pods, Impact.IN_PRODUCTION, pods.replace("s: 1", "s: 3"), Impact.UNAVAILABLE);
     expected.forEach((text, impact) -> {
       LintInput subject = Bundles.of(Map.of("x.yaml", text), LintContext.NONE);
-      Finding finding = Bundles.check(List.of(grace.listed()), subject).get(0).finding();
+      Finding finding =
+          Bundles.check(List.of(grace.toListedRule()), subject).get(0).finding();
       assertEquals(impact, finding.impact());
       assertEquals(WARNING, finding.severity());
     });
@@ -217,9 +224,9 @@ class LinterTest {
 
   @Test
   void sortsByLocationThenRuleId() {
-    StubRule b = new StubRule("KK9002", reporter -> reporter.at(at(5, "/data/a"), "x"));
-    StubRule a = new StubRule("KK1002", reporter -> reporter.at(at(5, "/data/a"), "x"));
-    StubRule first = new StubRule("KK9005", reporter -> reporter.at(at(1, ""), "x"));
+    StubRule b = new StubRule("KK9002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule a = new StubRule("KK1002", reporter -> reporter.at(placeAt(5, "/data/a"), "x"));
+    StubRule first = new StubRule("KK9005", reporter -> reporter.at(placeAt(1, ""), "x"));
     assertEquals(
         List.of("x.yaml:1 KK9005 error", "x.yaml:5 KK1002 error", "x.yaml:5 KK9002 error"),
         lint(b, a, first));

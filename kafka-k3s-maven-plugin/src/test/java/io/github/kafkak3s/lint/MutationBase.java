@@ -25,23 +25,24 @@ record MutationBase(SortedMap<String, String> texts, LintContext intent) {
   private static final String SOURCE = "kafka.yaml";
 
   static MutationBase read(String name) throws IOException {
-    Path file = CaseFiles.group("lint/bases").resolve(name + ".yaml");
+    Path file = CaseFiles.groupDirectory("lint/bases").resolve(name + ".yaml");
     if (Files.exists(file)) {
       return new MutationBase(
           new TreeMap<>(Map.of(SOURCE, Files.readString(file))), LintContext.NONE);
     }
     if (!GoodBundles.names().contains(name)) {
-      return new MutationBase(compiled(CaseFiles.group("bundles").resolve(name)), LintContext.NONE);
+      return new MutationBase(
+          compileManifests(CaseFiles.groupDirectory("bundles").resolve(name)), LintContext.NONE);
     }
-    RuleCase given = RuleCase.read(GoodBundles.texts(name));
+    RuleCase given = RuleCase.read(GoodBundles.readFiles(name));
     SortedMap<String, String> texts = new TreeMap<>(given.texts());
     if (texts.remove(SOURCE) != null) {
-      texts.putAll(compiled(file.resolveSibling(name)));
+      texts.putAll(compileManifests(file.resolveSibling(name)));
     }
     return new MutationBase(texts, given.intent());
   }
 
-  private static SortedMap<String, String> compiled(Path directory) {
+  private static SortedMap<String, String> compileManifests(Path directory) {
     Findings findings = new Findings();
     return KafkaCompiler.compile(directory, directory.resolve(SOURCE), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()))

@@ -85,12 +85,12 @@ class MutationsTest {
     List<ObjectFinding> given = new ArrayList<>(before);
     // Remove the findings that existed before the mutation. Insertions shift later JSON pointers,
     // so match by exact location first, and then by rule, severity and object alone.
-    remove(given, come, hit -> identity(hit) + Fingerprint.pointer(hit) + hit.about());
+    remove(given, come, hit -> identity(hit) + Fingerprint.relativePointerOf(hit) + hit.about());
     remove(given, come, MutationsTest::identity);
     assertEquals(
         String.join("\n", spoilt.expected()),
         come.stream()
-            .map(hit -> RuleCase.shown(hit.finding()))
+            .map(hit -> RuleCase.formatFinding(hit.finding()))
             .sorted()
             .collect(Collectors.joining("\n")),
         () -> come.stream().map(hit -> hit.finding() + "\n").collect(Collectors.joining()));
@@ -98,7 +98,7 @@ class MutationsTest {
 
   static String identity(ObjectFinding hit) {
     return String.join(
-        " ", hit.ruleId(), hit.finding().severity().label(), Fingerprint.object(hit), "");
+        " ", hit.ruleId(), hit.finding().severity().label(), Fingerprint.objectIdOf(hit), "");
   }
 
   static void remove(

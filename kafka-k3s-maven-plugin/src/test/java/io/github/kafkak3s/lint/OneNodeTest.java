@@ -26,7 +26,7 @@ class OneNodeTest {
 
   @TestFactory
   Stream<DynamicTest> showsMarkedErrorFirst() throws IOException {
-    return Mutation.read(CaseFiles.group("lint").resolve("one-node.txt")).stream()
+    return Mutation.read(CaseFiles.groupDirectory("lint").resolve("one-node.txt")).stream()
         .map(each -> dynamicTest(each.name(), () -> check(each)));
   }
 
@@ -48,7 +48,8 @@ class OneNodeTest {
     } else {
       assertEquals(
           made.expected(),
-          new TreeSet<>(List.of(RuleCase.shown(console.first().orElseThrow()))),
+          new TreeSet<>(
+              List.of(RuleCase.formatFinding(console.firstShownFinding().orElseThrow()))),
           String.join("\n", shown));
     }
   }

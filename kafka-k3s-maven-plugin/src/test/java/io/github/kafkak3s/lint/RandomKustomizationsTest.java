@@ -92,7 +92,7 @@ class RandomKustomizationsTest {
 
   /** Generates a random overlay and its base. */
   private record Input(int seed, Random random) {
-    String one(String... choices) {
+    String pickOne(String... choices) {
       return choices[random.nextInt(choices.length)];
     }
 
@@ -101,32 +101,34 @@ class RandomKustomizationsTest {
       Path overlay = Files.createDirectories(directory.resolve("prod"));
       Files.createDirectories(directory.resolve("empty"));
       Files.writeString(base.resolve("kafka.yaml"), OBJECTS);
-      String namespace = one("", "", ", namespace: events");
+      String namespace = pickOne("", "", ", namespace: events");
       Files.writeString(
           base.resolve("access.yaml"),
           ACCESS.formatted(
-              one("RoleBinding", "ClusterRoleBinding"),
-              one("kafka", "default", "other"),
+              pickOne("RoleBinding", "ClusterRoleBinding"),
+              pickOne("kafka", "default", "other"),
               namespace));
       Files.writeString(
           directory.resolve("beside.yaml"),
           "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n");
       Files.writeString(
           base.resolve("kustomization.yaml"),
-          "resources: [kafka.yaml, " + one("", "./") + "access.yaml]\n"
-              + (namespace.isEmpty() ? one("", "", "namespace: events\n") : ""));
+          "resources: [kafka.yaml, " + pickOne("", "./") + "access.yaml]\n"
+              + (namespace.isEmpty() ? pickOne("", "", "namespace: events\n") : ""));
       String patch =
           "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: %s%s}\nspec: {replicas: 3}\n";
       Files.writeString(
           overlay.resolve("more.yaml"),
-          patch.formatted("kafka", one("", "", ", namespace: events")));
+          patch.formatted("kafka", pickOne("", "", ", namespace: events")));
       Files.writeString(overlay.resolve("ghost.yaml"), patch.formatted("worker", ""));
       String said = OVERLAY_LINES.get(seed % OVERLAY_LINES.size());
       Files.writeString(
           overlay.resolve("kustomization.yaml"),
           (said.startsWith("resources") ? "" : "resources: [../base]\n")
-              + one("", "", "namespace: shop\n")
-              + (namespace.isEmpty() ? one("", "", "namePrefix: my-\n", "nameSuffix: -x\n") : "")
+              + pickOne("", "", "namespace: shop\n")
+              + (namespace.isEmpty()
+                  ? pickOne("", "", "namePrefix: my-\n", "nameSuffix: -x\n")
+                  : "")
               + said
               + "\n");
     }

@@ -22,7 +22,8 @@ class RefusedBundlesTest {
   @Test
   void listedCasesRemainErrorsInGeneratedBundles() throws IOException {
     List<String> accepted = new ArrayList<>();
-    for (String line : Files.readAllLines(CaseFiles.group("lint").resolve("refused.txt"))) {
+    for (String line :
+        Files.readAllLines(CaseFiles.groupDirectory("lint").resolve("refused.txt"))) {
       String id = line.substring(0, line.indexOf(':'));
       SortedMap<String, RuleCase> cases = RuleCases.of(id);
       for (String name : line.substring(id.length() + 2).split(" ")) {

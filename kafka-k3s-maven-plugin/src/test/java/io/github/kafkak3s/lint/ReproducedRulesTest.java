@@ -65,7 +65,7 @@ class ReproducedRulesTest {
       "KK5020", "appears only when a certificate expires",
       "KK3513", "needs two hosts");
 
-  private static Map<String, List<Method>> cases() {
+  private static Map<String, List<Method>> testsByRule() {
     Map<String, List<Method>> cases = new TreeMap<>();
     for (Class<?> type : CASES) {
       Arrays.stream(type.getDeclaredMethods())
@@ -85,8 +85,8 @@ class ReproducedRulesTest {
         .or(() -> Optional.ofNullable(AREAS.get(rule.substring(2, 4))));
   }
 
-  private static String page() {
-    Map<String, List<Method>> cases = cases();
+  private static String renderPage() {
+    Map<String, List<Method>> cases = testsByRule();
     StringBuilder with = new StringBuilder();
     StringBuilder without = new StringBuilder();
     for (RuleTable.Row row : RuleIndex.rows()) {
@@ -136,12 +136,12 @@ class ReproducedRulesTest {
 
   @Test
   void everyTestReferencesExistingRule() {
-    cases().keySet().forEach(rule -> assertTrue(RuleTable.find(rule).isPresent(), rule));
+    testsByRule().keySet().forEach(rule -> assertTrue(RuleTable.find(rule).isPresent(), rule));
   }
 
   @Test
   void everyRuleHasTestOrReason() {
-    Map<String, List<Method>> cases = cases();
+    Map<String, List<Method>> cases = testsByRule();
     List<String> neither = RuleTable.rows().stream()
         .filter(row -> !row.check().isEmpty())
         .map(row -> row.rule().id())
@@ -155,6 +155,6 @@ class ReproducedRulesTest {
 
   @Test
   void listIsUpToDate() throws Exception {
-    Golden.check(CaseFiles.repository().resolve("docs/rules/reproduced.md"), page());
+    Golden.check(CaseFiles.repository().resolve("docs/rules/reproduced.md"), renderPage());
   }
 }

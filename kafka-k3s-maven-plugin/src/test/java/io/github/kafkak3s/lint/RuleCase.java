@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  *
  * @param texts the manifests without markers
  * @param intent the lint context
- * @param expected the marked findings, in the format of {@link #shown}
+ * @param expected the marked findings, in the format of {@link #formatFinding}
  */
 record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<String> expected) {
   private static final String INTENT = "intent.properties";
@@ -74,14 +74,14 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return new LintContext(
         nodes
             .map(each -> LintContext.parseNodes(each).orElseThrow())
-            .or(() -> hosts.map(RuleCase::hosts))
+            .or(() -> hosts.map(RuleCase::parseHosts))
             .or(given::nodes),
         Optional.ofNullable(properties.getProperty("kubernetes")).or(given::kubernetes),
         Optional.ofNullable(properties.getProperty("loadBalancer")).or(given::loadBalancer),
         given.release(),
         given.secrets(),
         given.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
-        guarantees(text),
+        parseGuarantees(text),
         Optional.empty());
   }
 
@@ -95,11 +95,11 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
   /**
    * Parses a host list such as {@code one server zone=a arch=arm64 cpu=4 memory=8Gi tainted, two}.
    */
-  static List<KubernetesNode> hosts(String text) {
-    return Stream.of(text.split(",")).map(RuleCase::host).toList();
+  static List<KubernetesNode> parseHosts(String text) {
+    return Stream.of(text.split(",")).map(RuleCase::parseHost).toList();
   }
 
-  private static KubernetesNode host(String text) {
+  private static KubernetesNode parseHost(String text) {
     List<String> words = List.of(text.strip().split(" "));
     return new KubernetesNode(
         words.get(0),
@@ -119,7 +119,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         .findFirst();
   }
 
-  private static List<Guarantee> guarantees(String text) {
+  private static List<Guarantee> parseGuarantees(String text) {
     List<Guarantee> guarantees = new ArrayList<>();
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -172,7 +172,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
    * Formats a finding as {@code file:line rule severity}, for comparison with the expected
    * findings.
    */
-  static String shown(Finding finding) {
+  static String formatFinding(Finding finding) {
     return "%s:%s %s %s"
         .formatted(
             finding.place().file(),

@@ -29,7 +29,7 @@ public final class RuleCases {
 
   /** Returns the ids of the rules that have cases, sorted. */
   static List<String> ids() throws IOException {
-    try (Stream<Path> entries = Files.list(CaseFiles.group(GROUP))) {
+    try (Stream<Path> entries = Files.list(CaseFiles.groupDirectory(GROUP))) {
       return entries
           .map(entry -> entry.getFileName().toString().replace(SUFFIX, ""))
           .sorted()
@@ -43,7 +43,7 @@ public final class RuleCases {
     SortedMap<String, RuleCase> cases = new TreeMap<>();
     Map<String, MutationBase> bases = new HashMap<>();
     bases.put("nothing", new MutationBase(new TreeMap<>(), LintContext.NONE));
-    for (Mutation each : edited(id)) {
+    for (Mutation each : readMutations(id)) {
       if (isSingleRuleCase(each.name())) {
         if (!bases.containsKey(each.base())) {
           bases.put(each.base(), MutationBase.read(each.base()));
@@ -53,9 +53,10 @@ public final class RuleCases {
         bases.put(each.name(), new MutationBase(made.texts(), made.intent()));
       }
     }
-    if (Files.isDirectory(CaseFiles.group(GROUP).resolve(id))) {
+    if (Files.isDirectory(CaseFiles.groupDirectory(GROUP).resolve(id))) {
       for (Path directory : CaseFiles.cases(GROUP + "/" + id)) {
-        cases.put(directory.getFileName().toString(), RuleCase.read(CaseFiles.texts(directory)));
+        cases.put(
+            directory.getFileName().toString(), RuleCase.read(CaseFiles.readFiles(directory)));
       }
     }
     return cases;
@@ -65,7 +66,9 @@ public final class RuleCases {
   static List<Mutation> mutations() throws IOException {
     List<Mutation> mutations = new ArrayList<>();
     for (String id : ids()) {
-      edited(id).stream().filter(each -> !isSingleRuleCase(each.name())).forEach(mutations::add);
+      readMutations(id).stream()
+          .filter(each -> !isSingleRuleCase(each.name()))
+          .forEach(mutations::add);
     }
     return mutations;
   }
@@ -83,8 +86,8 @@ public final class RuleCases {
     return name.startsWith("bad-") || name.startsWith("good-");
   }
 
-  private static List<Mutation> edited(String id) throws IOException {
-    Path file = CaseFiles.group(GROUP).resolve(id + SUFFIX);
+  private static List<Mutation> readMutations(String id) throws IOException {
+    Path file = CaseFiles.groupDirectory(GROUP).resolve(id + SUFFIX);
     return Files.exists(file) ? Mutation.read(file) : List.of();
   }
 }

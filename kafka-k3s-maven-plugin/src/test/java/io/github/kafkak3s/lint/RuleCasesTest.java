@@ -46,7 +46,7 @@ class RuleCasesTest {
     judged.add(id);
     SortedSet<String> found = ruleCase.findings().stream()
         .filter(finding -> judged.contains(finding.rule().id()))
-        .map(RuleCase::shown)
+        .map(RuleCase::formatFinding)
         .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(String.join("\n", ruleCase.expected()), String.join("\n", found));
     ruleCase.findings().forEach(finding -> {

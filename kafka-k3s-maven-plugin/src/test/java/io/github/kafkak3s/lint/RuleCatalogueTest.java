@@ -75,7 +75,7 @@ class RuleCatalogueTest {
   @Test
   void frontMatterOfEveryPageParsesAsYaml() throws IOException {
     for (RuleTable.Row row : RuleTable.rows()) {
-      String page = Files.readString(PAGES.resolve(row.rule().page()));
+      String page = Files.readString(PAGES.resolve(row.rule().pageFileName()));
       Map<String, Object> head = new Yaml().load(page.split("(?m)^---$")[1]);
       assertEquals(row.rule().summary(), head.get("summary"));
       row.more()
@@ -105,9 +105,9 @@ class RuleCatalogueTest {
   private static List<String> missingParts(RuleTable.Row row) throws IOException {
     Rule rule = row.rule();
     List<String> lacks = new ArrayList<>();
-    String text = RuleTable.page(rule);
+    String text = RuleTable.readPageBody(rule);
     if (!text.startsWith("# " + rule.id() + " " + rule.slug() + "\n")) {
-      lacks.add("docs/rules/" + rule.page() + " with its title");
+      lacks.add("docs/rules/" + rule.pageFileName() + " with its title");
     }
     if (row.isRetired()) {
       if (!text.contains("\n\nRetired: ")) {
@@ -143,8 +143,8 @@ class RuleCatalogueTest {
       pages
           .map(page -> page.getFileName().toString())
           .filter(name -> !name.equals(INDEX) && !name.equals(REPRODUCED))
-          .filter(name ->
-              RuleTable.rows().stream().noneMatch(row -> row.rule().page().equals(name)))
+          .filter(name -> RuleTable.rows().stream()
+              .noneMatch(row -> row.rule().pageFileName().equals(name)))
           .forEach(orphans::add);
     }
     for (String id : RuleCases.ids()) {
@@ -168,7 +168,7 @@ class RuleCatalogueTest {
   @Test
   void successorOfRetiredRuleIsActive() {
     for (RuleTable.Row row : RuleTable.rows()) {
-      String id = row.current().id();
+      String id = row.currentRule().id();
       boolean isReported = !RuleTable.find(id).orElseThrow().isRetired();
       assertTrue(isReported || id.equals(row.rule().id()), row.rule().id());
     }
@@ -205,7 +205,7 @@ class RuleCatalogueTest {
     for (RuleTable.Row row : RuleTable.rows()) {
       if (!row.check().isEmpty() && !left.remove(row.check())) {
         faults.add("%s names %s, which is not a rule class in lint.rules or belongs to another page"
-            .formatted(row.rule().page(), row.check()));
+            .formatted(row.rule().pageFileName(), row.check()));
       }
     }
     left.forEach(name -> faults.add(name + " is not named by any page in docs/rules"));

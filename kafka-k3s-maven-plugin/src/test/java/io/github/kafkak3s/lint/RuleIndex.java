@@ -16,7 +16,7 @@ public final class RuleIndex {
 
   /** Returns a rule's id as a link to its page. */
   public static String link(Rule rule) {
-    return "[" + rule.id() + "](" + rule.page() + ")";
+    return "[" + rule.id() + "](" + rule.pageFileName() + ")";
   }
 
   /** Returns the table rows of all active rules, sorted by area. */
@@ -97,7 +97,7 @@ public final class RuleIndex {
   /** Returns the first sentence of the "What happens" section of a rule's page. */
   static String firstConsequence(Rule rule) throws IOException {
     String page =
-        Files.readString(CaseFiles.repository().resolve("docs/rules").resolve(rule.page()));
+        Files.readString(CaseFiles.repository().resolve("docs/rules").resolve(rule.pageFileName()));
     String text =
         page.substring(page.indexOf("## What happens\n\n") + "## What happens\n\n".length());
     return text.substring(0, text.indexOf("\n\n")).replace('\n', ' ').split("[.:]( |$)", 2)[0];

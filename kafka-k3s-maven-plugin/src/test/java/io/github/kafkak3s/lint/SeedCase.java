@@ -12,7 +12,7 @@ final class SeedCase {
   /** Reads the seed manifests, with a target cluster of one K3s server and two agents. */
   static RuleCase read() throws IOException {
     return new RuleCase(
-        CaseFiles.texts(CaseFiles.group("lint/seed/manifests")),
+        CaseFiles.readFiles(CaseFiles.groupDirectory("lint/seed/manifests")),
         LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2)),
         new TreeSet<>());
   }

@@ -18,11 +18,11 @@ class SeedFindingsTest {
   @Test
   void seedManifestsHaveExactlyTheExpectedFindings() throws IOException {
     SortedSet<String> expected =
-        Files.readAllLines(CaseFiles.group("lint/seed").resolve("expected.txt")).stream()
+        Files.readAllLines(CaseFiles.groupDirectory("lint/seed").resolve("expected.txt")).stream()
             .filter(line -> !line.startsWith("#"))
             .collect(Collectors.toCollection(TreeSet::new));
     SortedSet<String> found = SeedCase.read().findings().stream()
-        .map(RuleCase::shown)
+        .map(RuleCase::formatFinding)
         .collect(Collectors.toCollection(TreeSet::new));
     SortedSet<String> missing = new TreeSet<>(expected);
     missing.removeAll(found);

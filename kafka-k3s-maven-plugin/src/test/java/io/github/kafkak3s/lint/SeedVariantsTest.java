@@ -43,7 +43,7 @@ class SeedVariantsTest {
   }
 
   /** Returns the sorted findings, each formatted as rule, severity, object and pointer. */
-  private static List<String> found(Map<String, String> texts) {
+  private static List<String> lintFindings(Map<String, String> texts) {
     return Bundles.check(
             ListedRule.all(),
             Bundles.of(texts, LintContext.NONE.withNodes(LintContext.placeholderNodes(1, 2))))
@@ -52,8 +52,8 @@ class SeedVariantsTest {
             " ",
             hit.ruleId(),
             hit.finding().severity().label(),
-            Fingerprint.object(hit),
-            Fingerprint.pointer(hit)))
+            Fingerprint.objectIdOf(hit),
+            Fingerprint.relativePointerOf(hit)))
         .sorted()
         .toList();
   }
@@ -70,11 +70,11 @@ class SeedVariantsTest {
 
   private static void assertSame(Map<String, String> texts) throws IOException {
     assertNotEquals(seed(), texts);
-    assertEquals("", difference(found(seed()), found(texts)));
+    assertEquals("", difference(lintFindings(seed()), lintFindings(texts)));
   }
 
-  private static Map<String, String> each(Function<YamlNode, String> form, String extension)
-      throws IOException {
+  private static Map<String, String> reformatSeedFiles(
+      Function<YamlNode, String> form, String extension) throws IOException {
     Map<String, String> texts = new TreeMap<>();
     seed()
         .forEach((file, text) ->
@@ -91,22 +91,22 @@ class SeedVariantsTest {
 
   @Test
   void sameFindingsWithWideIndentAndQuotes() throws IOException {
-    assertSame(each(YamlStyles::wide, ".yaml"));
+    assertSame(reformatSeedFiles(YamlStyles::writeWideBlockStyle, ".yaml"));
   }
 
   @Test
   void sameFindingsInFlowStyle() throws IOException {
-    assertSame(each(node -> YamlStyles.flow(node) + "\n", ".yml"));
+    assertSame(reformatSeedFiles(node -> YamlStyles.toFlowStyle(node) + "\n", ".yml"));
   }
 
   @Test
   void sameFindingsInCanonicalForm() throws IOException {
-    assertSame(each(node -> YamlWriter.write(YamlStyles.tree(node)), ".yaml"));
+    assertSame(reformatSeedFiles(node -> YamlWriter.write(YamlStyles.toTree(node)), ".yaml"));
   }
 
   @Test
   void sameFindingsInJson() throws IOException {
-    assertSame(each(node -> JsonWriter.write(YamlStyles.tree(node)), ".json"));
+    assertSame(reformatSeedFiles(node -> JsonWriter.write(YamlStyles.toTree(node)), ".json"));
   }
 
   @Test
@@ -159,7 +159,7 @@ class SeedVariantsTest {
     list.put("apiVersion", "v1");
     list.put("kind", "List");
     List<Object> items = new ArrayList<>();
-    seed().forEach((file, text) -> items.add(YamlStyles.tree(document(file, text))));
+    seed().forEach((file, text) -> items.add(YamlStyles.toTree(document(file, text))));
     list.put("items", items);
     assertSame(Map.of("kafka.yaml", YamlWriter.write(list)));
     assertSame(Map.of("kafka.json", JsonWriter.write(list)));
@@ -169,7 +169,7 @@ class SeedVariantsTest {
    * Renames all objects. The caller chooses the Service name, because it determines which variables
    * the image reads.
    */
-  private static String renamed(String text, String service) {
+  private static String renameObjects(String text, String service) {
     return text.replaceAll("kafka-(\\d)\\.kafka:", "events-$1." + service + ":")
         .replace("namespace: kafka", "namespace: streaming")
         .replace("serviceName: kafka", "serviceName: " + service)
@@ -185,20 +185,20 @@ class SeedVariantsTest {
         .replace("- kafka\n", "- events\n");
   }
 
-  private static Map<String, String> renamed(String service) throws IOException {
+  private static Map<String, String> renameObjects(String service) throws IOException {
     Map<String, String> texts = new TreeMap<>();
     seed().forEach((file, text) -> {
       String name =
           file.equals(NAMESPACE) ? "streaming" : file.equals(SERVICE) ? service : "events";
       texts.put(
           file.replace("kafka-", "x-"),
-          renamed(text, service).replace("  name: kafka\n", "  name: " + name + "\n"));
+          renameObjects(text, service).replace("  name: kafka\n", "  name: " + name + "\n"));
     });
     assertTrue(texts.values().stream().noneMatch(text -> text.contains("  name: kafka\n")));
     return texts;
   }
 
-  private static List<String> byRule(List<String> findings) {
+  private static List<String> withoutObjectNames(List<String> findings) {
     return findings.stream()
         .map(finding -> {
           String[] words = finding.split(" ");
@@ -210,18 +210,20 @@ class SeedVariantsTest {
 
   @Test
   void sameRulesReportWhenObjectsAreRenamed() throws IOException {
-    List<String> expected = new ArrayList<>(byRule(found(seed())));
+    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(seed())));
     // After the rename, KK5004 drops to info: Confluent's image fails only on KAFKA_PORT, which
     // Kubernetes injects only for a Service named exactly kafka.
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
-    assertEquals("", difference(expected, byRule(found(renamed("kafka-peers")))));
+    assertEquals(
+        "", difference(expected, withoutObjectNames(lintFindings(renameObjects("kafka-peers")))));
   }
 
   @Test
   void noServiceLinkFindingWhenServiceLacksKafkaPrefix() throws IOException {
-    List<String> expected = new ArrayList<>(byRule(found(seed())));
+    List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(seed())));
     expected.removeIf(finding -> finding.startsWith("KK5004"));
-    assertEquals("", difference(expected, byRule(found(renamed("peers")))));
+    assertEquals(
+        "", difference(expected, withoutObjectNames(lintFindings(renameObjects("peers")))));
   }
 
   /**
@@ -278,7 +280,8 @@ class SeedVariantsTest {
           failureThreshold: 60
 """;
 
-  private static DefectFix variable(String name, String value, String come, String... gone) {
+  private static DefectFix fixAddingVariable(
+      String name, String value, String come, String... gone) {
     String behind = "        volumeMounts:\n        - name: config\n";
     return new DefectFix(
         name,
@@ -290,7 +293,7 @@ class SeedVariantsTest {
         come.isEmpty() ? List.of() : List.of(come));
   }
 
-  private static DefectFix pod(String name, String lines, String... gone) {
+  private static DefectFix fixAddingPodFields(String name, String lines, String... gone) {
     return new DefectFix(
         name, STATEFUL_SET, POD, POD.replace("      affinity", lines + "      affinity"), gone);
   }
@@ -335,10 +338,10 @@ class SeedVariantsTest {
           "emptyDir: {}",
           "emptyDir: {medium: Memory}",
           "KK8007"),
-      pod("grace", "      terminationGracePeriodSeconds: 120\n", "KK7004"),
-      pod("fsGroup", "      securityContext:\n        fsGroup: 1000\n", "KK6004"),
-      pod("no service links", "      enableServiceLinks: false\n", "KK5004"),
-      pod("no token", "      automountServiceAccountToken: false\n", "KK8010"),
+      fixAddingPodFields("grace", "      terminationGracePeriodSeconds: 120\n", "KK7004"),
+      fixAddingPodFields("fsGroup", "      securityContext:\n        fsGroup: 1000\n", "KK6004"),
+      fixAddingPodFields("no service links", "      enableServiceLinks: false\n", "KK5004"),
+      fixAddingPodFields("no token", "      automountServiceAccountToken: false\n", "KK8010"),
       new DefectFix(
           "minReadySeconds",
           STATEFUL_SET,
@@ -360,11 +363,12 @@ class SeedVariantsTest {
           List.of("KK2101", "KK2102", "KK3006"),
           List.of()),
       // With a cluster id, the image formats empty disks automatically, even on controllers.
-      variable("CLUSTER_ID", "vW8xJk2nRdGm5TqY7uLc0A", "KK2116 warning", "KK3004", "KK4002"),
-      variable("KAFKA_PROCESS_ROLES", "broker,controller", "", "KK3002", "KK4001"),
+      fixAddingVariable(
+          "CLUSTER_ID", "vW8xJk2nRdGm5TqY7uLc0A", "KK2116 warning", "KK3004", "KK4002"),
+      fixAddingVariable("KAFKA_PROCESS_ROLES", "broker,controller", "", "KK3002", "KK4001"),
       // An empty host means the pod's own name, which the headless Service publishes.
-      variable("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://:9092", "", "KK4003", "KK5002"),
-      variable("KAFKA_HEAP_OPTS", "-Xms1g -Xmx1g", "", "KK7010"),
+      fixAddingVariable("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://:9092", "", "KK4003", "KK5002"),
+      fixAddingVariable("KAFKA_HEAP_OPTS", "-Xms1g -Xmx1g", "", "KK7010"),
       new DefectFix(
           "roles in the file",
           CONFIG_MAP,
@@ -445,8 +449,8 @@ class SeedVariantsTest {
   }
 
   private static void check(DefectFix mend) throws IOException {
-    List<String> before = found(seed());
-    List<String> after = found(mend.texts());
+    List<String> before = lintFindings(seed());
+    List<String> after = lintFindings(mend.texts());
     List<String> gone = new ArrayList<>(before);
     after.forEach(gone::remove);
     List<String> come = new ArrayList<>(after);

@@ -15,75 +15,75 @@ final class YamlStyles {
   private YamlStyles() {}
 
   /** Converts a document to a tree of maps and lists, preserving key order. */
-  static Object tree(YamlNode node) {
+  static Object toTree(YamlNode node) {
     if (node instanceof YamlMap map) {
       Map<String, Object> tree = new LinkedHashMap<>();
-      map.entries().forEach(entry -> tree.put(entry.name(), tree(entry.value())));
+      map.entries().forEach(entry -> tree.put(entry.name(), toTree(entry.value())));
       return tree;
     }
     return node instanceof YamlList list
-        ? list.items().stream().map(YamlStyles::tree).toList()
+        ? list.items().stream().map(YamlStyles::toTree).toList()
         : YamlTrees.of(node);
   }
 
   /** Writes a document on one line in flow style, with every string quoted. */
-  static String flow(YamlNode node) {
+  static String toFlowStyle(YamlNode node) {
     if (node instanceof YamlMap map) {
       return map.entries().stream()
-          .map(entry -> quoted(entry.name()) + ": " + flow(entry.value()))
+          .map(entry -> quote(entry.name()) + ": " + toFlowStyle(entry.value()))
           .collect(Collectors.joining(", ", "{", "}"));
     }
     if (node instanceof YamlList list) {
       return list.items().stream()
-          .map(YamlStyles::flow)
+          .map(YamlStyles::toFlowStyle)
           .collect(Collectors.joining(", ", "[", "]"));
     }
-    return scalar((YamlScalar) node);
+    return formatScalar((YamlScalar) node);
   }
 
   /**
    * Writes a document in block style, with four-space indentation (also for lists) and quoted
    * strings.
    */
-  static String wide(YamlNode node) {
+  static String writeWideBlockStyle(YamlNode node) {
     StringBuilder out = new StringBuilder();
-    wide(node, "", out);
+    writeWideBlockStyle(node, "", out);
     return out.toString();
   }
 
-  private static void wide(YamlNode node, String indent, StringBuilder out) {
+  private static void writeWideBlockStyle(YamlNode node, String indent, StringBuilder out) {
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
         out.append(indent).append(entry.name()).append(":");
-        value(entry.value(), indent, out);
+        appendValue(entry.value(), indent, out);
       }
     } else if (node instanceof YamlList list) {
       for (YamlNode item : list.items()) {
         out.append(indent).append("-");
-        value(item, indent, out);
+        appendValue(item, indent, out);
       }
     }
   }
 
-  private static void value(YamlNode node, String indent, StringBuilder out) {
+  private static void appendValue(YamlNode node, String indent, StringBuilder out) {
     boolean isEmpty = node instanceof YamlMap map && map.entries().isEmpty()
         || node instanceof YamlList list && list.items().isEmpty();
     if (isEmpty) {
-      out.append(" ").append(flow(node)).append("\n");
+      out.append(" ").append(toFlowStyle(node)).append("\n");
     } else if (node instanceof YamlScalar scalar) {
-      out.append(" ").append(scalar(scalar)).append("\n");
+      out.append(" ").append(formatScalar(scalar)).append("\n");
     } else {
       out.append("\n");
-      wide(node, indent + "    ", out);
+      writeWideBlockStyle(node, indent + "    ", out);
     }
   }
 
-  private static String scalar(YamlScalar scalar) {
+  private static String formatScalar(YamlScalar scalar) {
     boolean isTyped = scalar.isPlain() && scalar.text().matches("true|false|null|[0-9.]+");
-    return isTyped ? scalar.text() : quoted(scalar.text());
+    return isTyped ? scalar.text() : quote(scalar.text());
   }
 
-  private static String quoted(String text) {
+  private static String quote(String text) {
     return List.of("\n", "\t", "'").stream().anyMatch(text::contains)
         ? '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"'
         : "'" + text + "'";

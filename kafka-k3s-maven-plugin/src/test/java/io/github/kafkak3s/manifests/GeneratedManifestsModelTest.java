@@ -36,7 +36,8 @@ class GeneratedManifestsModelTest {
   @MethodSource("bundles")
   void generatedBundleHasNoUnknownValues(String name) throws IOException {
     Findings findings = new Findings();
-    List<ManifestSet> sets = Manifests.read(GoldenBundles.deploy(name), "deploy", findings);
+    List<ManifestSet> sets =
+        Manifests.read(GoldenBundles.compileToDirectory(name), "deploy", findings);
     assertEquals(List.of(), findings.sorted());
     assertFalse(sets.isEmpty());
     for (ManifestSet set : sets) {
@@ -54,7 +55,8 @@ class GeneratedManifestsModelTest {
       assertTrue(ids.add(node.nodeId().orElseThrow()), node.podName());
       assertEquals(KafkaStart.By.COMMAND, node.start().by());
       assertTrue(node.isReleaseKnown());
-      assertTrue(node.readFile().orElseThrow().path().endsWith(node.podName() + ".properties"));
+      assertTrue(
+          node.propertiesFileInUse().orElseThrow().path().endsWith(node.podName() + ".properties"));
       assertEquals(List.of(), node.unreadFiles());
       assertEquals(
           node.declared().all().stream().map(NodeOption::value).toList(),
@@ -63,7 +65,7 @@ class GeneratedManifestsModelTest {
       assertFalse(node.listeners().isEmpty());
       assertEquals(node.voters().orElseThrow().ids(), idsOf(cluster.controllers()));
       node.logDirectories().forEach(directory -> {
-        assertTrue(directory.isPersistent() || cluster.isSingle(), directory.path());
+        assertTrue(directory.isPersistent() || cluster.isSingleNode(), directory.path());
         assertFalse(directory.isVolumeRoot());
       });
       assertEquals(1, bundle.policiesOf(node.workload()).size());
@@ -79,7 +81,7 @@ class GeneratedManifestsModelTest {
 
   @Test
   void formatStepQueriesOtherControllersFirst() {
-    ManifestModel bundle = TestModels.directory("bundles/smallest/deploy");
+    ManifestModel bundle = TestModels.fromDirectory("bundles/smallest/deploy");
     for (KafkaNode node : bundle.nodes()) {
       assertEquals(FormatCommand.By.SCRIPT, node.format().by());
       assertEquals(FormatCommand.Guard.CONTROLLERS, node.format().guard());

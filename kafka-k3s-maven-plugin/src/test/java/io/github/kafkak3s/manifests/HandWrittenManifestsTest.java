@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class HandWrittenManifestsTest {
   @Test
   void readsApacheImageConfigFromEnvironment() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka, namespace: shop}
@@ -54,7 +54,7 @@ class HandWrittenManifestsTest {
           - metadata: {name: data}
             spec: {storageClassName: local-path, resources: {requests: {storage: 5Gi}}}
         """);
-    KafkaNode node = only(bundle);
+    KafkaNode node = assertSingleNode(bundle);
     assertEquals("4.1.0", node.release().version());
     assertTrue(node.isReleaseKnown());
     assertEquals(Optional.of(7), node.nodeId());
@@ -81,21 +81,22 @@ class HandWrittenManifestsTest {
 
   @Test
   void apacheImageUsesDefaultFileWhenUnconfigured() {
-    KafkaNode node = only(TestModels.yaml(TestModels.pod("apache/kafka:3.9.1", "")));
+    KafkaNode node =
+        assertSingleNode(TestModels.fromYaml(TestModels.podYaml("apache/kafka:3.9.1", "")));
     assertEquals(Optional.of(1), node.nodeId());
     assertEquals(Optional.of(1L), node.effective().number("offsets.topic.replication.factor"));
     assertEquals(
         OptionOrigin.IMAGE,
         node.effective().withDefaults("log.dirs").orElseThrow().origin());
     assertEquals(LogDirectory.Kind.CONTAINER, node.logDirectories().get(0).kind());
-    assertFalse(node.declared().explicit("log.dirs").isPresent());
+    assertFalse(node.declared().findExplicit("log.dirs").isPresent());
     assertEquals(1, node.voters().orElseThrow().ids().size());
   }
 
   @Test
   void apacheEnvironmentOverridesMountedFile() {
-    ManifestModel bundle =
-        TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml(
+        """
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -106,7 +107,7 @@ class HandWrittenManifestsTest {
             min.insync.replicas=2
             log.dirs=/var/lib/kafka/data/a
         ---
-        """ + TestModels.pod("registry.lan:5000/mirror/apache/kafka:4.0", """
+        """ + TestModels.podYaml("registry.lan:5000/mirror/apache/kafka:4.0", """
             env: [{name: KAFKA_MIN_INSYNC_REPLICAS, value: "1"}]
             volumeMounts:
             - {name: c, mountPath: /mnt/shared/config/server.properties, subPath: server.properties}
@@ -115,10 +116,10 @@ class HandWrittenManifestsTest {
           - {name: c, configMap: {name: conf}}
           - {name: d, emptyDir: {}}
         """));
-    KafkaNode node = only(bundle);
+    KafkaNode node = assertSingleNode(bundle);
     assertEquals("4.0.2", node.release().version());
     assertTrue(node.isReleaseKnown());
-    assertEquals("server.properties", node.readFile().orElseThrow().key());
+    assertEquals("server.properties", node.propertiesFileInUse().orElseThrow().key());
     assertEquals(List.of(), node.unreadFiles());
     assertEquals(Optional.of("1"), node.effective().value("min.insync.replicas"));
     assertEquals(Optional.of("1"), node.declared().value("min.insync.replicas"));
@@ -128,8 +129,8 @@ class HandWrittenManifestsTest {
 
   @Test
   void readsBitnamiImageConfigFromEnvironment() {
-    KafkaNode node =
-        only(TestModels.yaml(TestModels.pod("docker.io/bitnami/kafka:3.9.0-debian-12-r1", """
+    KafkaNode node = assertSingleNode(
+        TestModels.fromYaml(TestModels.podYaml("docker.io/bitnami/kafka:3.9.0-debian-12-r1", """
             env:
             - {name: KAFKA_CFG_NODE_ID, value: "0"}
             - {name: KAFKA_CFG_PROCESS_ROLES, value: "controller,broker"}
@@ -152,14 +153,15 @@ class HandWrittenManifestsTest {
 
   @Test
   void bitnamiMountedFileOverridesEnvironment() {
-    KafkaNode node = only(TestModels.yaml("""
+    KafkaNode node = assertSingleNode(
+        TestModels.fromYaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
         data:
           server.properties: "node.id=4\\nprocess.roles=broker\\nlog.dirs=/bitnami/kafka/data"
         ---
-        """ + TestModels.pod("bitnamilegacy/kafka:3.7.0", """
+        """ + TestModels.podYaml("bitnamilegacy/kafka:3.7.0", """
             env:
             - {name: KAFKA_CFG_NODE_ID, value: "9"}
             - {name: KAFKA_KRAFT_CLUSTER_ID, value: abcdefghijklmnopqrstuv}
@@ -175,8 +177,8 @@ class HandWrittenManifestsTest {
 
   @Test
   void appliesCommandLineOverrides() {
-    KafkaNode node =
-        only(TestModels.yaml("""
+    KafkaNode node = assertSingleNode(
+        TestModels.fromYaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -187,7 +189,7 @@ class HandWrittenManifestsTest {
             log.dirs=/data
             listeners=PLAINTEXT://:9092
         ---
-        """ + TestModels.pod("confluentinc/cp-kafka:8.1.0", """
+        """ + TestModels.podYaml("confluentinc/cp-kafka:8.1.0", """
             command: [kafka-server-start, /conf/x/kafka.properties, --override, node.id=$(ID), --override, min.insync.replicas=2]
             env:
             - {name: ID, value: "5"}
@@ -201,16 +203,18 @@ class HandWrittenManifestsTest {
     assertEquals(OptionOrigin.ARGUMENT, node.idOption().orElseThrow().origin());
     assertEquals(Optional.of("2"), node.effective().value("min.insync.replicas"));
     assertEquals(FormatCommand.By.NOTHING, node.format().by());
-    assertEquals("/conf/x/kafka.properties", node.readFile().orElseThrow().path());
+    assertEquals(
+        "/conf/x/kafka.properties", node.propertiesFileInUse().orElseThrow().path());
   }
 
   @Test
   void configIsIncompleteWhenEnvFromSecretIsMissing() {
-    ManifestModel bundle = TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:8.1.0", """
+    ManifestModel bundle =
+        TestModels.fromYaml(TestModels.podYaml("confluentinc/cp-kafka:8.1.0", """
             env: [{name: KAFKA_NODE_ID, value: "5"}]
             envFrom: [{secretRef: {name: elsewhere}}]
         """));
-    KafkaNode node = only(bundle);
+    KafkaNode node = assertSingleNode(bundle);
     assertFalse(node.effective().complete());
     assertEquals(Optional.of(5), node.nodeId());
     assertEquals(Optional.empty(), node.effective().value("min.insync.replicas"));
@@ -250,17 +254,17 @@ class HandWrittenManifestsTest {
                 volumeMounts: [{name: c, mountPath: /conf}]
               volumes: [{name: c, configMap: {name: conf}}]
         """;
-    ManifestModel with = TestModels.yaml(manifests.formatted("config.providers=env"));
+    ManifestModel with = TestModels.fromYaml(manifests.formatted("config.providers=env"));
     assertEquals(Optional.of("11"), with.nodes().get(1).effective().value("node.id"));
     assertEquals(Optional.of(10), with.nodes().get(0).nodeId());
-    ManifestModel without = TestModels.yaml(manifests.formatted("num.partitions=1"));
+    ManifestModel without = TestModels.fromYaml(manifests.formatted("num.partitions=1"));
     assertEquals(Optional.empty(), without.nodes().get(1).effective().value("node.id"));
     assertEquals(Optional.of(11), without.nodes().get(1).nodeId());
   }
 
   @Test
   void ignoresJobsToolsAndKafkaConnect() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: batch/v1
         kind: Job
         metadata: {name: topics}
@@ -291,7 +295,8 @@ class HandWrittenManifestsTest {
 
   @Test
   void recognizesZooKeeperModeBroker() {
-    KafkaNode node = only(TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:5.5.1", """
+    KafkaNode node = assertSingleNode(
+        TestModels.fromYaml(TestModels.podYaml("confluentinc/cp-kafka:5.5.1", """
             env:
             - {name: KAFKA_BROKER_ID, value: "3"}
             - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}
@@ -306,8 +311,9 @@ class HandWrittenManifestsTest {
 
   @Test
   void separatesClustersByQuorumVoters() {
-    ManifestModel bundle = TestModels.yaml(node("a", "1@a-0:9093,2@b-0:9093") + "---\n"
-        + node("b", "1@a-0:9093,2@b-0:9093") + "---\n" + node("other", "1@other-0:9093"));
+    ManifestModel bundle = TestModels.fromYaml(statefulSetYaml("a", "1@a-0:9093,2@b-0:9093")
+        + "---\n" + statefulSetYaml("b", "1@a-0:9093,2@b-0:9093") + "---\n"
+        + statefulSetYaml("other", "1@other-0:9093"));
     assertEquals(
         List.of(2, 1),
         bundle.clusters().stream().map(each -> each.nodes().size()).toList());
@@ -315,7 +321,7 @@ class HandWrittenManifestsTest {
 
   @Test
   void reportsOperatorResourcesAsUnresolved() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: kafka.strimzi.io/v1
         kind: Kafka
         metadata: {name: orders}
@@ -329,7 +335,7 @@ class HandWrittenManifestsTest {
 
   @Test
   void perPodServiceSelectsOnlyItsPod() {
-    ManifestModel bundle = TestModels.yaml(node("a", "1@a-0:9093") + """
+    ManifestModel bundle = TestModels.fromYaml(statefulSetYaml("a", "1@a-0:9093") + """
         ---
         apiVersion: v1
         kind: Service
@@ -350,7 +356,7 @@ class HandWrittenManifestsTest {
     assertEquals(Optional.empty(), Ports.resolve(node.workload(), "client"));
   }
 
-  private static String node(String name, String voters) {
+  private static String statefulSetYaml(String name, String voters) {
     return """
         apiVersion: apps/v1
         kind: StatefulSet
@@ -365,7 +371,7 @@ class HandWrittenManifestsTest {
         """.formatted(name, voters);
   }
 
-  private static KafkaNode only(ManifestModel bundle) {
+  private static KafkaNode assertSingleNode(ManifestModel bundle) {
     assertEquals(1, bundle.nodes().size());
     assertEquals(1, bundle.clusters().size());
     return bundle.nodes().get(0);
@@ -373,7 +379,7 @@ class HandWrittenManifestsTest {
 
   @Test
   void evaluatesBitnamiNodeIdCommand() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka}

@@ -70,9 +70,9 @@ class HostNamesTest {
       spec: {clusterIP: None, selector: {app: registry}}
       """;
 
-  private static final ManifestModel BUNDLE = TestModels.yaml(ONE_NAME);
+  private static final ManifestModel BUNDLE = TestModels.fromYaml(ONE_NAME);
 
-  private static String shown(ResolvedHost host) {
+  private static String describeResolution(ResolvedHost host) {
     return host.kind()
         + host.pod()
             .map(pod -> " " + pod.workload().podName(pod.index()))
@@ -124,7 +124,7 @@ class HostNamesTest {
     "::, WILDCARD"
   })
   void resolvesHostsFromSameNamespace(String host, String expected) {
-    assertEquals(expected, shown(BUNDLE.dns().resolve(host, "kafka")));
+    assertEquals(expected, describeResolution(BUNDLE.dns().resolve(host, "kafka")));
   }
 
   @ParameterizedTest
@@ -138,7 +138,7 @@ class HostNamesTest {
     "kafka, OTHER_NAMESPACE kafka/kafka"
   })
   void resolvesHostsFromOtherNamespace(String host, String expected) {
-    assertEquals(expected, shown(BUNDLE.dns().resolve(host, "tools")));
+    assertEquals(expected, describeResolution(BUNDLE.dns().resolve(host, "tools")));
   }
 
   @ParameterizedTest
@@ -152,7 +152,7 @@ class HostNamesTest {
   })
   void resolvesOwnNamesAndAliasesFromHostsFile(String host, String expected) {
     PodIdentity second = BUNDLE.nodes().get(1).pod();
-    assertEquals(expected, shown(BUNDLE.dns().resolve(host, second)));
+    assertEquals(expected, describeResolution(BUNDLE.dns().resolve(host, second)));
   }
 
   @ParameterizedTest
@@ -174,19 +174,21 @@ class HostNamesTest {
 
   @Test
   void doesNotMistakeLocalDomainForNamespace() {
-    ManifestModel bundle = TestModels.yaml(ONE_NAME.replaceAll(", namespace: [a-z]+", ""));
-    assertEquals("POD kafka-1", shown(bundle.dns().resolve("kafka-1.kafka", "")));
-    assertEquals("POD kafka-1", shown(bundle.dns().resolve("kafka-1.kafka.prod.svc", "")));
-    assertEquals("SERVICE bootstrap", shown(bundle.dns().resolve("bootstrap.prod.svc", "")));
-    assertEquals("OUTSIDE", shown(bundle.dns().resolve("bootstrap.lan", "")));
-    assertEquals("OUTSIDE", shown(bundle.dns().resolve("kafka-0.my-company.com", "")));
+    ManifestModel bundle = TestModels.fromYaml(ONE_NAME.replaceAll(", namespace: [a-z]+", ""));
+    assertEquals("POD kafka-1", describeResolution(bundle.dns().resolve("kafka-1.kafka", "")));
+    assertEquals(
+        "POD kafka-1", describeResolution(bundle.dns().resolve("kafka-1.kafka.prod.svc", "")));
+    assertEquals(
+        "SERVICE bootstrap", describeResolution(bundle.dns().resolve("bootstrap.prod.svc", "")));
+    assertEquals("OUTSIDE", describeResolution(bundle.dns().resolve("bootstrap.lan", "")));
+    assertEquals("OUTSIDE", describeResolution(bundle.dns().resolve("kafka-0.my-company.com", "")));
   }
 
   @Test
   void infersClusterDomainFromManifests() {
     String text = ONE_NAME + "---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: clients}\n"
         + "data: {servers: 'kafka.kafka.svc.k8s.example.org:9092'}\n";
-    ManifestModel bundle = TestModels.yaml(text);
+    ManifestModel bundle = TestModels.fromYaml(text);
     assertEquals(
         "kafka-1.kafka.kafka.svc.k8s.example.org",
         bundle.dns().fullName(bundle.nodes().get(1).pod()));

@@ -99,25 +99,25 @@ class ManifestParsersTest {
   @Test
   void evaluatesLabelSelectorsLikeKubernetes() {
     Map<String, String> labels = Map.of("app", "kafka", "tier", "");
-    assertTrue(selector("matchLabels: {app: kafka}").matches(labels));
-    assertFalse(selector("matchLabels: {app: kafka, x: y}").matches(labels));
-    assertTrue(expression("app", "In", "[zoo, kafka]").matches(labels));
-    assertFalse(expression("x", "In", "[kafka]").matches(labels));
-    assertTrue(expression("x", "NotIn", "[kafka]").matches(labels));
-    assertFalse(expression("app", "NotIn", "[kafka]").matches(labels));
-    assertTrue(expression("tier", "Exists", "[]").matches(labels));
-    assertTrue(expression("x", "DoesNotExist", "[]").matches(labels));
-    assertFalse(expression("app", "Like", "[kafka]").matches(labels));
+    assertTrue(parseSelector("matchLabels: {app: kafka}").matches(labels));
+    assertFalse(parseSelector("matchLabels: {app: kafka, x: y}").matches(labels));
+    assertTrue(selectorWithExpression("app", "In", "[zoo, kafka]").matches(labels));
+    assertFalse(selectorWithExpression("x", "In", "[kafka]").matches(labels));
+    assertTrue(selectorWithExpression("x", "NotIn", "[kafka]").matches(labels));
+    assertFalse(selectorWithExpression("app", "NotIn", "[kafka]").matches(labels));
+    assertTrue(selectorWithExpression("tier", "Exists", "[]").matches(labels));
+    assertTrue(selectorWithExpression("x", "DoesNotExist", "[]").matches(labels));
+    assertFalse(selectorWithExpression("app", "Like", "[kafka]").matches(labels));
     assertTrue(Selector.of(null).matches(labels));
     assertTrue(Selector.of(null).isEmpty());
   }
 
-  private static Selector expression(String key, String operator, String values) {
-    return selector(
+  private static Selector selectorWithExpression(String key, String operator, String values) {
+    return parseSelector(
         "matchExpressions: [{key: %s, operator: %s, values: %s}]".formatted(key, operator, values));
   }
 
-  private static Selector selector(String yaml) {
+  private static Selector parseSelector(String yaml) {
     YamlNode node =
         YamlReader.readAll("a", yaml, YamlLimits.MANIFESTS, new Findings()).get(0);
     return Selector.of(node);
@@ -131,22 +131,27 @@ class ManifestParsersTest {
             new Reference("$(B_1)", "", "B_1", 6),
             new Reference("{{ .C }}", "", ".C", 12),
             new Reference("${env:D}", "env", "D", 20)),
-        Placeholders.in("x${A}-$(B_1){{ .C }}${env:D}"));
-    assertEquals("", Placeholders.in("${A:-b}").get(0).provider());
-    assertFalse(Placeholders.in("${HOSTNAME##*-}").get(0).isPlain());
-    assertEquals("/a/b:key", Placeholders.in("${file:/a/b:key}").get(0).name());
-    assertEquals(List.of(), Placeholders.in("$A ${ $( {{ {A"));
+        Placeholders.findReferences("x${A}-$(B_1){{ .C }}${env:D}"));
+    assertEquals("", Placeholders.findReferences("${A:-b}").get(0).provider());
+    assertFalse(Placeholders.findReferences("${HOSTNAME##*-}").get(0).isPlain());
+    assertEquals(
+        "/a/b:key", Placeholders.findReferences("${file:/a/b:key}").get(0).name());
+    assertEquals(List.of(), Placeholders.findReferences("$A ${ $( {{ {A"));
   }
 
   @Test
   void mapsVariablesToPropertiesPerImage() {
     assertEquals(
-        Optional.of("log.retention.bytes"), KafkaImage.APACHE.option("KAFKA_LOG_RETENTION_BYTES"));
-    assertEquals(Optional.empty(), KafkaImage.APACHE.option("KAFKA_HEAP_OPTS"));
-    assertEquals(Optional.of("jmx.hostname"), KafkaImage.CONFLUENT.option("KAFKA_JMX_HOSTNAME"));
-    assertEquals(Optional.empty(), KafkaImage.BITNAMI.option("KAFKA_KRAFT_CLUSTER_ID"));
-    assertEquals(Optional.of("node.id"), KafkaImage.BITNAMI.option("KAFKA_NODE_ID"));
-    assertEquals(Optional.empty(), KafkaImage.OTHER.option("KAFKA_NODE_ID"));
+        Optional.of("log.retention.bytes"),
+        KafkaImage.APACHE.propertyForVariable("KAFKA_LOG_RETENTION_BYTES"));
+    assertEquals(Optional.empty(), KafkaImage.APACHE.propertyForVariable("KAFKA_HEAP_OPTS"));
+    assertEquals(
+        Optional.of("jmx.hostname"),
+        KafkaImage.CONFLUENT.propertyForVariable("KAFKA_JMX_HOSTNAME"));
+    assertEquals(
+        Optional.empty(), KafkaImage.BITNAMI.propertyForVariable("KAFKA_KRAFT_CLUSTER_ID"));
+    assertEquals(Optional.of("node.id"), KafkaImage.BITNAMI.propertyForVariable("KAFKA_NODE_ID"));
+    assertEquals(Optional.empty(), KafkaImage.OTHER.propertyForVariable("KAFKA_NODE_ID"));
   }
 
   @Property
@@ -157,8 +162,8 @@ class ManifestParsersTest {
         List.of(first + "." + second, first + "-" + second, first + "_" + second)) {
       for (KafkaImage image :
           List.of(KafkaImage.APACHE, KafkaImage.CONFLUENT, KafkaImage.BITNAMI)) {
-        String variable = image.variable(option).orElseThrow();
-        Optional<String> mapped = image.option(variable);
+        String variable = image.variableForProperty(option).orElseThrow();
+        Optional<String> mapped = image.propertyForVariable(variable);
         assertTrue(mapped.isEmpty() || mapped.get().equals(option), variable);
       }
     }
@@ -166,7 +171,7 @@ class ManifestParsersTest {
 
   @Test
   void expandsOnlyPreviouslyDefinedVariables() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: all}
@@ -200,14 +205,14 @@ class ManifestParsersTest {
   @Test
   void resolvesSecretVariablesAndMarksThemSecret() {
     ManifestModel bundle =
-        TestModels.yaml("""
+        TestModels.fromYaml("""
         apiVersion: v1
         kind: Secret
         metadata: {name: s}
         data: {id: cTFTaC05X0lTaWFfendHSU56UnZ5UQ==, broken: "%%%"}
         stringData: {plain: abc}
         ---
-        """ + TestModels.pod("confluentinc/cp-kafka:8.1.0", """
+        """ + TestModels.podYaml("confluentinc/cp-kafka:8.1.0", """
             env:
             - {name: CLUSTER_ID, valueFrom: {secretKeyRef: {name: s, key: id}}}
             - {name: PLAIN, valueFrom: {secretKeyRef: {name: s, key: plain}}}
@@ -233,15 +238,17 @@ class ManifestParsersTest {
   void ignoresOtherConfluentImagesWithSameEntrypoint(String image, int nodes) {
     String direct = "    command: [/etc/confluent/docker/run]\n";
     String script = "    command: [bash, -c, 'export A=$(x); exec /etc/confluent/docker/run']\n";
-    assertEquals(nodes, TestModels.yaml(TestModels.pod(image, direct)).nodes().size());
-    assertEquals(nodes, TestModels.yaml(TestModels.pod(image, script)).nodes().size());
+    assertEquals(
+        nodes, TestModels.fromYaml(TestModels.podYaml(image, direct)).nodes().size());
+    assertEquals(
+        nodes, TestModels.fromYaml(TestModels.podYaml(image, script)).nodes().size());
   }
 
   @Test
   void usesLastDefinitionOfDuplicateWorkload() {
-    String first = TestModels.pod("apache/kafka:4.0.0", "");
-    String last = TestModels.pod("apache/kafka:4.1.0", "");
-    ManifestModel model = TestModels.yaml(first + "---\n" + last);
+    String first = TestModels.podYaml("apache/kafka:4.0.0", "");
+    String last = TestModels.podYaml("apache/kafka:4.1.0", "");
+    ManifestModel model = TestModels.fromYaml(first + "---\n" + last);
     assertEquals(
         List.of("4.1.0"),
         model.nodes().stream().map(node -> node.release().version()).toList());
@@ -262,7 +269,7 @@ class ManifestParsersTest {
     "confluentinc/cp-kafka:latest, false"
   })
   void detectsReleasesOlderThanThreshold(String image, boolean isOlder) {
-    KafkaNode node = TestModels.yaml(TestModels.pod(image, "")).nodes().get(0);
+    KafkaNode node = TestModels.fromYaml(TestModels.podYaml(image, "")).nodes().get(0);
     assertEquals(isOlder, node.isBefore(Threshold.CLUSTER_ID_AS_TEXT));
   }
 }

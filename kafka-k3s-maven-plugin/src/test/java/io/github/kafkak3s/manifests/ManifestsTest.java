@@ -42,7 +42,7 @@ class ManifestsTest {
     return Manifests.read(root, "deploy", findings);
   }
 
-  private List<String> found() {
+  private List<String> findingTexts() {
     return findings.sorted().stream().map(Finding::toString).toList();
   }
 
@@ -74,7 +74,7 @@ class ManifestsTest {
         List.of("deploy/b/c/ns.json", "deploy/b/c/ns.yml"),
         List.copyOf(sets.get(1).texts().keySet()));
     assertEquals("deploy/b/c/ns.yml:1:1", sets.get(1).objects().get(1).place().toString());
-    assertEquals(List.of(), found());
+    assertEquals(List.of(), findingTexts());
   }
 
   @Test
@@ -85,7 +85,7 @@ class ManifestsTest {
     assertEquals(
         List.of("deploy/ns.yaml"),
         read().stream().flatMap(set -> set.texts().keySet().stream()).toList());
-    assertEquals(List.of(), found());
+    assertEquals(List.of(), findingTexts());
   }
 
   @Test
@@ -104,8 +104,8 @@ class ManifestsTest {
   }
 
   /**
-   * An overlay's base must be read even if it is outside the scanned directory, as with {@code
-   * kubectl apply -k overlays/dev}.
+   * An overlay's base must be read even if it is outside the scanned directory, as with
+   * {@code kubectl apply -k overlays/dev}.
    */
   @Test
   void readsOverlayBaseOutsideScannedDirectory() throws IOException {
@@ -174,7 +174,7 @@ class ManifestsTest {
     Files.write(root.resolve("c.yaml"), new byte[] {(byte) 0xFF, (byte) 0xFE, 0, 0});
     ManifestSet set = read().get(0);
     assertEquals("B", set.objects().get(0).kind());
-    List<String> found = found();
+    List<String> found = findingTexts();
     assertEquals(3, found.size());
     assertTrue(
         found.get(0).startsWith("deploy/a.yaml:2:1: error KK1008 not-a-manifest: "), found.get(0));
@@ -191,7 +191,7 @@ class ManifestsTest {
     assertEquals(
         List.of("nowhere: error KK1008 not-a-manifest: the directory cannot be read: "
             + "there is no such file"),
-        found());
+        findingTexts());
   }
 
   @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the model of the five hand-written example manifests in {@code lint/seed}. */
 class SeedTest {
-  private final ManifestModel seed = TestModels.directory("lint/seed/manifests");
+  private final ManifestModel seed = TestModels.fromDirectory("lint/seed/manifests");
   private final List<KafkaNode> nodes = seed.nodes();
 
   @Test
@@ -41,8 +41,12 @@ class SeedTest {
   void everyPodHasTheSameId() {
     for (KafkaNode node : nodes) {
       assertEquals(Optional.of(1), node.nodeId());
-      assertEquals("kafka-statefulset.yaml:44", at(node.idOption().orElseThrow().givenAt()));
-      assertEquals("kafka-statefulset.yaml:45", at(node.idOption().orElseThrow().valuePlace()));
+      assertEquals(
+          "kafka-statefulset.yaml:44",
+          formatLocation(node.idOption().orElseThrow().definitionPlace()));
+      assertEquals(
+          "kafka-statefulset.yaml:45",
+          formatLocation(node.idOption().orElseThrow().valuePlace()));
     }
     assertEquals(Optional.of(Set.of(1)), seed.clusters().get(0).brokerIds());
   }
@@ -56,8 +60,8 @@ class SeedTest {
             new Voter(2, "kafka-1.kafka", 9093),
             new Voter(3, "kafka-2.kafka", 9093)),
         voters.voters());
-    assertEquals("kafka-statefulset.yaml:46", at(voters.option().givenAt()));
-    assertEquals("kafka-statefulset.yaml:47", at(voters.option().valuePlace()));
+    assertEquals("kafka-statefulset.yaml:46", formatLocation(voters.option().definitionPlace()));
+    assertEquals("kafka-statefulset.yaml:47", formatLocation(voters.option().valuePlace()));
   }
 
   @Test
@@ -71,15 +75,15 @@ class SeedTest {
   void detectsUnreadPropertiesFile() {
     KafkaNode node = nodes.get(0);
     assertEquals(KafkaStart.By.IMAGE, node.start().by());
-    assertEquals(Optional.empty(), node.readFile());
+    assertEquals(Optional.empty(), node.propertiesFileInUse());
     assertEquals(1, node.unreadFiles().size());
     ConfigFile file = node.unreadFiles().get(0);
     assertEquals("/etc/kafka/server.properties", file.path());
-    assertEquals("kafka-configmap.yaml:7", at(file.keyPlace()));
+    assertEquals("kafka-configmap.yaml:7", formatLocation(file.keyPlace()));
     assertEquals(16, file.properties().orElseThrow().entries().size());
     assertEquals(
         "kafka-configmap.yaml:23",
-        at(file.properties()
+        formatLocation(file.properties()
             .orElseThrow()
             .byName()
             .get("transaction.state.log.min.isr")
@@ -97,13 +101,13 @@ class SeedTest {
     assertEquals(Optional.of(true), node.effective().flag("auto.create.topics.enable"));
     assertEquals(
         Optional.of("PLAINTEXT://kafka-2:9092"), node.declared().value("advertised.listeners"));
-    NodeOption advertised = node.declared().explicit("advertised.listeners").orElseThrow();
-    assertEquals("kafka-configmap.yaml:10", at(advertised.keyPlace()));
+    NodeOption advertised = node.declared().findExplicit("advertised.listeners").orElseThrow();
+    assertEquals("kafka-configmap.yaml:10", formatLocation(advertised.keyPlace()));
     assertEquals("PLAINTEXT://${HOSTNAME}:9092", advertised.raw());
     assertTrue(node.declared().lacks("process.roles"));
     assertTrue(node.effective().lacks("listeners"));
-    assertEquals("kafka-configmap.yaml:8", at(node.declared().placeOfAbsent()));
-    assertEquals("kafka-statefulset.yaml:43", at(node.effective().placeOfAbsent()));
+    assertEquals("kafka-configmap.yaml:8", formatLocation(node.declared().placeOfAbsent()));
+    assertEquals("kafka-statefulset.yaml:43", formatLocation(node.effective().placeOfAbsent()));
   }
 
   @Test
@@ -113,8 +117,8 @@ class SeedTest {
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, data.kind());
     assertTrue(data.isVolumeRoot());
     assertEquals(Optional.empty(), data.storageClass());
-    assertEquals("10Gi", data.size().orElseThrow().canonical());
-    assertEquals("kafka-configmap.yaml:14", at(data.option().keyPlace()));
+    assertEquals("10Gi", data.size().orElseThrow().toCanonicalForm());
+    assertEquals("kafka-configmap.yaml:14", formatLocation(data.option().keyPlace()));
   }
 
   @Test
@@ -142,7 +146,7 @@ class SeedTest {
     assertEquals(List.of(), seed.policiesOf(nodes.get(0).workload()));
   }
 
-  private static String at(Place place) {
+  private static String formatLocation(Place place) {
     return place.file() + ":" + place.line();
   }
 }

@@ -36,7 +36,7 @@ class SiblingBundlesTest {
       metadata: {name: all}
       spec: {podSelector: {}}
       """;
-  private static final String CONFIG = object("ConfigMap", "env");
+  private static final String CONFIG = objectYaml("ConfigMap", "env");
 
   private final FileSystem fileSystem = Jimfs.newFileSystem(Configuration.unix());
   private final Path root = fileSystem.getPath("/work");
@@ -46,7 +46,7 @@ class SiblingBundlesTest {
     fileSystem.close();
   }
 
-  private static String object(String kind, String name) {
+  private static String objectYaml(String kind, String name) {
     return "apiVersion: v1\nkind: %s\nmetadata: {name: %s}\n".formatted(kind, name);
   }
 
@@ -73,7 +73,7 @@ class SiblingBundlesTest {
   @Test
   void combinesPerKindDirectories() throws IOException {
     write("configmaps/a.yaml", CONFIG);
-    write("policies/a.yaml", POLICY + "---\n" + object("ConfigMap", "other"));
+    write("policies/a.yaml", POLICY + "---\n" + objectYaml("ConfigMap", "other"));
     write("services/a.json", """
         {"apiVersion": "v1", "kind": "List", "items": [
           {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kafka"}}]}
@@ -123,7 +123,7 @@ class SiblingBundlesTest {
       write(name + "/configmaps/a.yaml", CONFIG);
     }
     write("prod/policies/a.yaml", POLICY);
-    write("shared/a.yaml", object("Service", "kafka"));
+    write("shared/a.yaml", objectYaml("Service", "kafka"));
     assertEquals(
         Map.of(
             "k8s/dev/statefulsets", "k8s/dev/configmaps/a.yaml k8s/shared/a.yaml",
@@ -136,13 +136,13 @@ class SiblingBundlesTest {
   void appliesParentDirectoryPolicyToSubdirectories() throws IOException {
     write("policy.yaml", POLICY);
     write("web.yaml", PODS.replace("kafka", "web").replace("env}", "web}"));
-    write("kafka/a.yaml", PODS + "---\n" + CONFIG + "---\n" + object("Service", "kafka"));
+    write("kafka/a.yaml", PODS + "---\n" + CONFIG + "---\n" + objectYaml("Service", "kafka"));
     assertEquals(Map.of("k8s", "", "k8s/kafka", "k8s/policy.yaml"), sharedFiles());
   }
 
   @Test
   void importsOnlyMatchingObjectsThatBundleLacks() throws IOException {
-    String whole = PODS + "---\n" + CONFIG + "---\n" + object("Service", "kafka");
+    String whole = PODS + "---\n" + CONFIG + "---\n" + objectYaml("Service", "kafka");
     write("one/a.yaml", whole);
     write("two/a.yaml", whole.replace("{name: kafka}", "{name: kafka, namespace: two}"));
     write("policies/a.yaml", POLICY.replace("{name: all}", "{name: all, namespace: two}"));

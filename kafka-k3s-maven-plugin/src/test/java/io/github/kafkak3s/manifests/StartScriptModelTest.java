@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the analysis of Kafka nodes that are started by shell scripts. */
 class StartScriptModelTest {
-  private static List<Optional<Integer>> ids(ManifestModel bundle) {
+  private static List<Optional<Integer>> nodeIdsOf(ManifestModel bundle) {
     return bundle.nodes().stream().map(KafkaNode::nodeId).toList();
   }
 
   @Test
   void derivesNodeIdFromPodOrdinal() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka, namespace: shop}
@@ -47,13 +47,13 @@ class StartScriptModelTest {
                 - {name: CLUSTER_ID, value: "q1Sh-9_ISia_zwGINzRvyQ"}
                 - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"}
         """);
-    assertEquals(List.of(Optional.of(0), Optional.of(1), Optional.of(2)), ids(bundle));
+    assertEquals(List.of(Optional.of(0), Optional.of(1), Optional.of(2)), nodeIdsOf(bundle));
     assertEquals(List.of(), bundle.unknowns());
     KafkaNode node = bundle.nodes().get(2);
     assertTrue(node.effective().complete());
     assertEquals(KafkaStart.By.IMAGE, node.start().by());
     assertEquals(OptionOrigin.SCRIPT, node.idOption().orElseThrow().origin());
-    assertEquals(16, node.idOption().orElseThrow().givenAt().line());
+    assertEquals(16, node.idOption().orElseThrow().definitionPlace().line());
     assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effective().value("listeners"));
     assertEquals(FormatCommand.By.IMAGE, node.format().by());
     assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.format().clusterId());
@@ -61,7 +61,7 @@ class StartScriptModelTest {
 
   @Test
   void analyzesMountedScriptThatWritesConfigAndFormats() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: scripts}
@@ -96,7 +96,7 @@ class StartScriptModelTest {
                 volumeMounts: [{name: s, mountPath: /scripts}]
               volumes: [{name: s, configMap: {name: scripts, defaultMode: 0755}}]
         """);
-    assertEquals(List.of(Optional.of(100), Optional.of(101)), ids(bundle));
+    assertEquals(List.of(Optional.of(100), Optional.of(101)), nodeIdsOf(bundle));
     KafkaNode node = bundle.nodes().get(1);
     assertEquals(KafkaStart.By.COMMAND, node.start().by());
     assertEquals(KafkaImage.OTHER, node.image());
@@ -114,7 +114,7 @@ class StartScriptModelTest {
 
   @Test
   void readsConfigWrittenByInitContainer() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: v1
         kind: ConfigMap
         metadata: {name: conf}
@@ -146,14 +146,14 @@ class StartScriptModelTest {
               - {name: in, configMap: {name: conf}}
               - {name: made, emptyDir: {}}
         """);
-    assertEquals(List.of(Optional.of(0), Optional.of(1)), ids(bundle));
+    assertEquals(List.of(Optional.of(0), Optional.of(1)), nodeIdsOf(bundle));
     assertTrue(bundle.nodes().get(0).effective().complete());
     assertEquals(List.of(), bundle.nodes().get(0).unreadFiles());
   }
 
   @Test
   void valueSetUnderUnknownConditionIsUnknown() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: v1
         kind: Pod
         metadata: {name: kafka-0}
@@ -181,7 +181,7 @@ class StartScriptModelTest {
 
   @Test
   void reportsMissingScriptOncePerWorkload() {
-    ManifestModel bundle = TestModels.yaml("""
+    ManifestModel bundle = TestModels.fromYaml("""
         apiVersion: apps/v1
         kind: StatefulSet
         metadata: {name: kafka}
@@ -207,7 +207,8 @@ class StartScriptModelTest {
 
   @Test
   void evalOfUnknownTextMakesConfigIncomplete() {
-    ManifestModel bundle = TestModels.yaml(TestModels.pod("confluentinc/cp-kafka:8.1.0", """
+    ManifestModel bundle =
+        TestModels.fromYaml(TestModels.podYaml("confluentinc/cp-kafka:8.1.0", """
             command: [bash, -c, 'eval "$(curl -s http://settings)"; exec /etc/confluent/docker/run']
             env: [{name: KAFKA_NODE_ID, value: "1"}]
         """));
@@ -219,7 +220,7 @@ class StartScriptModelTest {
 
   @Test
   void recordsCommandsOfInitContainers() {
-    ManifestModel seed = TestModels.directory("lint/seed/manifests");
+    ManifestModel seed = TestModels.fromDirectory("lint/seed/manifests");
     ContainerRun copying = seed.nodes().get(0).runs().get(0);
     assertTrue(copying.isInit());
     assertTrue(copying.runs().stream().allMatch(ScriptRun::isUnderstood));
@@ -247,15 +248,16 @@ class StartScriptModelTest {
 
   @Test
   void entrypointReadsConfigWrittenByInitContainer() {
-    ManifestModel bundle = TestModels.yaml(INTO_SHARED_CONFIG.formatted(
+    ManifestModel bundle = TestModels.fromYaml(INTO_SHARED_CONFIG.formatted(
         "busybox\n    command: [sh, -c, 'echo node.id=3 > /work/server.properties']"));
-    assertEquals(List.of(Optional.of(3)), ids(bundle));
+    assertEquals(List.of(Optional.of(3)), nodeIdsOf(bundle));
     assertTrue(bundle.nodes().get(0).effective().complete());
   }
 
   @Test
   void configWrittenByUnknownImageIsUnknown() {
-    ManifestModel bundle = TestModels.yaml(INTO_SHARED_CONFIG.formatted("example/config-maker:1"));
+    ManifestModel bundle =
+        TestModels.fromYaml(INTO_SHARED_CONFIG.formatted("example/config-maker:1"));
     assertFalse(bundle.nodes().get(0).effective().complete());
     assertEquals(
         "the file /mnt/shared/config/server.properties, which is not in the bundle",

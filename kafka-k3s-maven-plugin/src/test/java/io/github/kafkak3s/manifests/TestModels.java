@@ -14,9 +14,9 @@ final class TestModels {
   private TestModels() {}
 
   /** Builds the model of the single bundle in a test resource directory. */
-  static ManifestModel directory(String resource) {
+  static ManifestModel fromDirectory(String resource) {
     Findings findings = new Findings();
-    List<ManifestSet> sets = Manifests.read(CaseFiles.group(resource), "", findings);
+    List<ManifestSet> sets = Manifests.read(CaseFiles.groupDirectory(resource), "", findings);
     if (sets.size() != 1 || findings.hasErrors()) {
       throw new AssertionError(sets.size() + " bundles, " + findings.sorted());
     }
@@ -24,7 +24,7 @@ final class TestModels {
   }
 
   /** Builds the model of a single YAML file. */
-  static ManifestModel yaml(String text) {
+  static ManifestModel fromYaml(String text) {
     Findings findings = new Findings();
     ManifestSet set = Manifests.parse("", new TreeMap<>(Map.of("manifests.yaml", text)), findings);
     if (findings.hasErrors()) {
@@ -34,7 +34,7 @@ final class TestModels {
   }
 
   /** Returns a single-container Pod manifest, with {@code fields} appended after the image. */
-  static String pod(String image, String fields) {
+  static String podYaml(String image, String fields) {
     return """
         apiVersion: v1
         kind: Pod

@@ -22,7 +22,7 @@ class BuildBrokersTest {
   private final AtomicInteger closed = new AtomicInteger();
 
   @SuppressWarnings("deprecation")
-  private void keep(BuildBrokers kept, String subject) {
+  private void registerBrokers(BuildBrokers kept, String subject) {
     MavenSession session = new MavenSession(null, null, new DefaultMavenExecutionRequest(), null);
     BuildModule module = new BuildModule(new SystemStreamLog(), session, new MavenProject(), null);
     kept.register(closed::incrementAndGet, subject, module);
@@ -31,7 +31,7 @@ class BuildBrokersTest {
   @Test
   void secondStartOfSameClusterReusesBrokers() throws Exception {
     assertFalse(kept.areRunning("kafka.yaml"));
-    keep(kept, "kafka.yaml");
+    registerBrokers(kept, "kafka.yaml");
     assertTrue(kept.areRunning("kafka.yaml"));
     assertTrue(BuildBrokers.stop(context));
     assertFalse(BuildBrokers.stop(context));
@@ -41,7 +41,7 @@ class BuildBrokersTest {
 
   @Test
   void secondStartOfDifferentClusterFails() {
-    keep(kept, "kafka.yaml");
+    registerBrokers(kept, "kafka.yaml");
     String message = assertThrows(
             MojoFailureException.class, () -> kept.areRunning("kafka.yaml, environment dev"))
         .getMessage();
@@ -55,9 +55,9 @@ class BuildBrokersTest {
   @Test
   void tracksBrokersPerExecution() throws Exception {
     BuildBrokers other = new BuildBrokers(context, "billing");
-    keep(kept, "kafka.yaml");
+    registerBrokers(kept, "kafka.yaml");
     assertFalse(other.areRunning("billing.yaml"));
-    keep(other, "billing.yaml");
+    registerBrokers(other, "billing.yaml");
     assertTrue(kept.areRunning("kafka.yaml"));
     assertTrue(BuildBrokers.stop(context));
     assertEquals(2, closed.get());

@@ -89,12 +89,12 @@ class CheckInCiTest {
       throws Exception {
     check = goal;
     Path work = Files.createDirectory(directory.resolve("origin"));
-    git(work, "git init -q -b main . && git config uploadpack.allowAnySHA1InWant true");
+    runShellScript(work, "git init -q -b main . && git config uploadpack.allowAnySHA1InWant true");
     commit(generate, work, KAFKA_YAML);
     commit(generate, work, KAFKA_YAML.replace("replicas: 1", "replicas: 3"));
-    before = git(work, "git rev-parse HEAD");
-    git(work, "git checkout -q -b feature && " + AUTHOR + " git revert --no-edit HEAD");
-    commit = git(work, "git rev-parse HEAD");
+    before = runShellScript(work, "git rev-parse HEAD");
+    runShellScript(work, "git checkout -q -b feature && " + AUTHOR + " git revert --no-edit HEAD");
+    commit = runShellScript(work, "git rev-parse HEAD");
     Path event = Files.writeString(directory.resolve("event.json"), EVENT.formatted(before));
     Map<String, String> github =
         Map.of("CI", "true", "GITHUB_ACTIONS", "true", "GITHUB_EVENT_PATH", event.toString());
@@ -103,21 +103,22 @@ class CheckInCiTest {
     Map<String, String> jenkins = Map.of("JENKINS_URL", "https://jenkins.example/");
 
     Map<String, String> pull =
-        with(github, "GITHUB_EVENT_NAME", "pull_request", "GITHUB_BASE_REF", "main");
+        withVariables(github, "GITHUB_EVENT_NAME", "pull_request", "GITHUB_BASE_REF", "main");
     check("GitHub, pull request, fetch-depth: 0", GITHUB_FULL, pull);
     check("GitHub, pull request", GITHUB_SHALLOW, pull);
     check(
         "GitHub, push to a branch, fetch-depth: 0",
         GITHUB_FULL,
-        with(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "feature"));
+        withVariables(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "feature"));
     check(
         "GitHub, push to the default branch",
         GITHUB_SHALLOW,
-        with(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "main"));
+        withVariables(github, "GITHUB_EVENT_NAME", "push", "GITHUB_REF_NAME", "main"));
     check(
         "GitHub, merge queue, fetch-depth: 0",
         GITHUB_FULL,
-        with(github, "GITHUB_EVENT_NAME", "merge_group", "GITHUB_REF_NAME", "gh-readonly-queue/1"));
+        withVariables(
+            github, "GITHUB_EVENT_NAME", "merge_group", "GITHUB_REF_NAME", "gh-readonly-queue/1"));
     check(
         "GitHub, container without Git: the files alone",
         "git clone -q \"$ORIGIN\" . && rm -rf .git",
@@ -125,33 +126,37 @@ class CheckInCiTest {
     check(
         "GitLab, branch pipeline, GIT_DEPTH: 0",
         GITHUB_FULL,
-        with(gitlab, "CI_COMMIT_BRANCH", "feature"));
-    check("GitLab, branch pipeline", ONE_BRANCH, with(gitlab, "CI_COMMIT_BRANCH", "feature"));
+        withVariables(gitlab, "CI_COMMIT_BRANCH", "feature"));
+    check(
+        "GitLab, branch pipeline",
+        ONE_BRANCH,
+        withVariables(gitlab, "CI_COMMIT_BRANCH", "feature"));
     check(
         "GitLab, merge request pipeline",
         ONE_BRANCH,
-        with(gitlab, "CI_MERGE_REQUEST_DIFF_BASE_SHA", before));
+        withVariables(gitlab, "CI_MERGE_REQUEST_DIFF_BASE_SHA", before));
     check(
         "GitLab, scheduled pipeline of the default branch",
         ONE_BRANCH,
-        with(gitlab, "CI_COMMIT_BRANCH", "main", "CI_COMMIT_BEFORE_SHA", "0".repeat(40)));
-    check("Jenkins, pull request", GITHUB_FULL, with(jenkins, "CHANGE_TARGET", "main"));
+        withVariables(gitlab, "CI_COMMIT_BRANCH", "main", "CI_COMMIT_BEFORE_SHA", "0".repeat(40)));
+    check("Jenkins, pull request", GITHUB_FULL, withVariables(jenkins, "CHANGE_TARGET", "main"));
     check(
         "Jenkins, pull request, only its own branch",
         ONE_BRANCH,
-        with(jenkins, "CHANGE_TARGET", "main"));
-    check("Jenkins, branch", ONE_BRANCH, with(jenkins, "BRANCH_NAME", "feature"));
+        withVariables(jenkins, "CHANGE_TARGET", "main"));
+    check("Jenkins, branch", ONE_BRANCH, withVariables(jenkins, "BRANCH_NAME", "feature"));
     check(
         "Bitbucket, pull request",
         ONE_BRANCH,
         Map.of("CI", "true", "BITBUCKET_PR_DESTINATION_BRANCH", "main"));
     Map<String, String> buildkite =
         Map.of("CI", "true", "BUILDKITE_PIPELINE_DEFAULT_BRANCH", "main");
-    check("Buildkite, branch", GITHUB_FULL, with(buildkite, "BUILDKITE_BRANCH", "feature"));
+    check(
+        "Buildkite, branch", GITHUB_FULL, withVariables(buildkite, "BUILDKITE_BRANCH", "feature"));
     check(
         "Buildkite, push to the default branch",
         GITHUB_FULL,
-        with(buildkite, "BUILDKITE_BRANCH", "main"));
+        withVariables(buildkite, "BUILDKITE_BRANCH", "main"));
     check("Azure, branch", GITHUB_FULL, Map.of("TF_BUILD", "True"));
     check("a server without variables", GITHUB_FULL, Map.of("CI", "true"));
     check("a developer's computer", GITHUB_FULL, Map.of());
@@ -162,7 +167,7 @@ class CheckInCiTest {
     check("-Dkafka-k3s.base=HEAD", ONE_BRANCH, jenkins);
 
     Golden.check(
-        CaseFiles.group("check").resolve("build-servers.txt"),
+        CaseFiles.groupDirectory("check").resolve("build-servers.txt"),
         outputs.entrySet().stream()
             .map(each -> each.getKey() + "\n" + each.getValue().indent(2))
             .collect(Collectors.joining()));
@@ -172,10 +177,11 @@ class CheckInCiTest {
     Files.writeString(work.resolve("kafka.yaml"), text);
     MojoExtension.setVariableValueToObject(generate, "skipLint", true);
     run(generate, work);
-    git(work, "git add -A && " + AUTHOR + " git commit -qm Change");
+    runShellScript(work, "git add -A && " + AUTHOR + " git commit -qm Change");
   }
 
-  private static Map<String, String> with(Map<String, String> environment, String... more) {
+  private static Map<String, String> withVariables(
+      Map<String, String> environment, String... more) {
     Map<String, String> all = new LinkedHashMap<>(environment);
     for (int i = 0; i < more.length; i += 2) {
       all.put(more[i], more[i + 1]);
@@ -185,7 +191,7 @@ class CheckInCiTest {
 
   private void check(String name, String clone, Map<String, String> environment) throws Exception {
     Path work = Files.createDirectory(directory.resolve("clone" + outputs.size()));
-    git(work, clone);
+    runShellScript(work, clone);
     MojoExtension.setVariableValueToObject(check, "variables", environment);
     clearInvocations(log);
     String result = "BUILD SUCCESS";
@@ -215,7 +221,7 @@ class CheckInCiTest {
     goal.execute();
   }
 
-  private String git(Path work, String script) throws Exception {
+  private String runShellScript(Path work, String script) throws Exception {
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-ec", script).directory(work.toFile()).redirectErrorStream(true);
     shell.environment().put("ORIGIN", directory.resolve("origin").toUri().toString());

@@ -48,16 +48,16 @@ class CompilerAdviceTest {
   private static void check(Path directory, String proposal) throws IOException {
     String text = Files.readString(directory.resolve("kafka.yaml"));
     List<String> added =
-        new ArrayList<>(errors(text.replace("\nspec:\n", "\nspec:\n  " + proposal + "\n")));
-    errors(text).forEach(added::remove);
+        new ArrayList<>(findErrors(text.replace("\nspec:\n", "\nspec:\n  " + proposal + "\n")));
+    findErrors(text).forEach(added::remove);
     assertEquals(List.of(), added);
   }
 
-  private static List<String> errors(String text) {
+  private static List<String> findErrors(String text) {
     Path directory = Path.of("target").toAbsolutePath();
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.linter(
+    return FixTask.createLinter(
             new ProjectPaths(directory, directory),
             options,
             directory.resolve("kafka.yaml"),

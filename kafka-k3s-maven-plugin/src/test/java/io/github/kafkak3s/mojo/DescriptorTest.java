@@ -159,14 +159,15 @@ class DescriptorTest {
     String expression =
         goal.getMojoConfiguration().getChild(parameter.getName()).getValue("");
     String name = parameter.getName();
-    assertEquals("${" + property(goal.getGoal(), name) + "}", expression, goal.getGoal());
+    assertEquals(
+        "${" + expectedPropertyName(goal.getGoal(), name) + "}", expression, goal.getGoal());
     assertFalse(parameter.getDescription().isBlank(), parameter.getName());
     // For an invalid number, Maven's own error would name a Java class instead of the expected
     // format.
     assertTrue(TYPES.contains(parameter.getType()), parameter.getName());
   }
 
-  private static String property(String goal, String name) {
+  private static String expectedPropertyName(String goal, String name) {
     if (STANDARD_SKIP_PROPERTIES.containsKey(name)) {
       return STANDARD_SKIP_PROPERTIES.get(name);
     }

@@ -145,7 +145,7 @@ class DocsExamplesTest {
         .orElseThrow(() -> new AssertionError(text + findings.sorted()));
     BundleLint lint = new BundleLint(LintOptions.FOR_GENERATE, rules, Baseline.none(), false);
     lint.lint("kafka.yaml", "deploy", compilation, Map.of());
-    return lint.run().finishPart();
+    return lint.run().finishPartialRun();
   }
 
   private static String toCompleteFile(String example) {

@@ -70,6 +70,7 @@ class EditedManifestsTest {
     Comparison comparison = store.compare(output, findings).orElseThrow();
     assertEquals(
         List.of(field.replaceFirst("(?=(kafka|more)[.]yaml)", "shop/")),
-        EditedManifests.fields("deploy", "shop/", compilation, comparison.drift()));
+        EditedManifests.findEditedFields(
+            "deploy", "shop/", compilation, comparison.driftedFiles()));
   }
 }

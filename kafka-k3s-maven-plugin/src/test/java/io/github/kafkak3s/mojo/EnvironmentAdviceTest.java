@@ -36,10 +36,10 @@ class EnvironmentAdviceTest {
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
     ProjectPaths paths = new ProjectPaths(directory, directory);
-    return FixTask.linter(paths, options, directory.resolve("kafka.yaml"), "deploy");
+    return FixTask.createLinter(paths, options, directory.resolve("kafka.yaml"), "deploy");
   }
 
-  private static String text(String config, String topic, String dev) {
+  private static String buildKafkaYaml(String config, String topic, String dev) {
     return BASE.replace("CONFIG", config).replace("TOPIC", topic).replace("DEV", dev);
   }
 
@@ -59,7 +59,7 @@ class EnvironmentAdviceTest {
             + " write replicationFactor: 1 or less",
         help(
             "KK0003",
-            text(
+            buildKafkaYaml(
                 "num.partitions: 3", "replicationFactor: 3", "nodePools: {kafka: {replicas: 1}}")));
   }
 
@@ -71,7 +71,8 @@ class EnvironmentAdviceTest {
   void advisesOverridingSharedSettingsOnlyInSingleBrokerEnvironment() {
     String help = help(
         "KK3006",
-        text("num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
+        buildKafkaYaml(
+            "num.partitions: 3", "replicationFactor: 1", "nodePools: {kafka: {replicas: 1}}"));
     assertTrue(help.startsWith("change environments.dev alone: set "), help);
   }
 
@@ -81,7 +82,8 @@ class EnvironmentAdviceTest {
         "set it to false, the default: the partition stays offline until an in-sync replica is back",
         help(
             "KK3014",
-            text("unclean.leader.election.enable: true", "replicationFactor: 3", "lint: {}")));
+            buildKafkaYaml(
+                "unclean.leader.election.enable: true", "replicationFactor: 3", "lint: {}")));
   }
 
   /**
@@ -89,7 +91,7 @@ class EnvironmentAdviceTest {
    */
   @Test
   void fixDoesNotChangeOtherEnvironments() {
-    String text = text("num.partitions: 3", "config: {retention.ms: 1000}", "lint: {}")
+    String text = buildKafkaYaml("num.partitions: 3", "config: {retention.ms: 1000}", "lint: {}")
         .replace("min.insync.replicas: 2", "min.insync.replicas: 3")
         .replace(
             "prod: {}",

@@ -35,7 +35,7 @@ class FixCasesTest {
     ProjectPaths paths = new ProjectPaths(file.getParent(), file.getParent());
     LintOptions options =
         LintOptions.withoutReports(Optional.empty(), Optional.empty(), Optional.empty());
-    return FixTask.linter(paths, options, file, "deploy");
+    return FixTask.createLinter(paths, options, file, "deploy");
   }
 
   private static Fixes.Fixed fix(Path directory, String text) {
@@ -45,10 +45,11 @@ class FixCasesTest {
   @TestFactory
   Stream<DynamicTest> appliesOnlyExpectedFixes() throws IOException {
     return CaseFiles.cases("fix").stream()
-        .map(directory -> dynamicTest(directory.getFileName().toString(), () -> check(directory)));
+        .map(directory ->
+            dynamicTest(directory.getFileName().toString(), () -> assertFixCase(directory)));
   }
 
-  private static void check(Path directory) throws IOException {
+  private static void assertFixCase(Path directory) throws IOException {
     String before = Files.readString(directory.resolve("before.yaml")).replace("\r\n", "\n");
     Fixes.Fixed fixed = fix(directory, before);
     if (directory.getFileName().toString().startsWith("nothing-")) {

@@ -82,7 +82,7 @@ class ForwardedPortsTest {
   void clientWritesToAllBrokersBeforeAndAfterRestart(String golden, String release)
       throws Exception {
     Cluster cluster = cluster(golden);
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     try (LocalCluster local = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -90,10 +90,10 @@ class ForwardedPortsTest {
         new LocalSettings(
             directory.resolve("pods"), Addressing.OWN_ADDRESSES, Optional.empty(), false))) {
       LocalBundles.startAndAwaitReady(local);
-      int port = freePorts();
-      Path options = client(cluster, local, port);
+      int port = findFreeBasePort();
+      Path options = writeClientProperties(cluster, local, port);
       try (ForwardedPorts ports = forward(local, cluster, release, port)) {
-        assertTrue(ports.awaitFirst(), output::toString);
+        assertTrue(ports.awaitFirstConnection(), output::toString);
         write(options, "before");
         LocalPod restarted = local.pods().get(1);
         restarted.kill();
@@ -124,10 +124,10 @@ class ForwardedPortsTest {
     Path none = Files.createFile(directory.resolve("tls.properties"));
     List<Path> classes = LocalBundles.jars("4.3.1").classPath();
     List<String> missing = List.of(directory.resolve("kubectl").toString());
-    int port = freePorts();
+    int port = findFreeBasePort();
     try (ForwardedPorts ports =
         ForwardedPorts.start(classes, none, port, cluster("smallest"), missing, output::add)) {
-      assertFalse(ports.awaitFirst());
+      assertFalse(ports.awaitFirstConnection());
     }
     assertTrue(output.get(0).contains("No such file or directory"), output::toString);
     output.clear();
@@ -135,7 +135,7 @@ class ForwardedPortsTest {
             new ServerSocket(port, 1, java.net.InetAddress.getByName("127.0.0.1"));
         ForwardedPorts ports = ForwardedPorts.start(
             classes, none, used.getLocalPort(), cluster("smallest"), missing, output::add)) {
-      assertFalse(ports.awaitFirst());
+      assertFalse(ports.awaitFirstConnection());
     }
     assertEquals(
         List.of("port " + port
@@ -145,7 +145,7 @@ class ForwardedPortsTest {
 
   private static Cluster cluster(String golden) {
     Findings findings = new Findings();
-    Path project = CaseFiles.group("bundles").resolve(golden);
+    Path project = CaseFiles.groupDirectory("bundles").resolve(golden);
     Compilation compilation = KafkaCompiler.compile(
             project, project.resolve("kafka.yaml"), findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
@@ -156,7 +156,8 @@ class ForwardedPortsTest {
    * Writes a client.properties with the credentials of a user on the local brokers, and returns its
    * path.
    */
-  private Path client(Cluster cluster, LocalCluster local, int port) throws Exception {
+  private Path writeClientProperties(Cluster cluster, LocalCluster local, int port)
+      throws Exception {
     String secret = Files.readString(local.clientProperties(local.clientListener()))
         .lines()
         .map(line -> "    " + line + "\n")
@@ -198,7 +199,8 @@ class ForwardedPortsTest {
         output::add);
   }
 
-  private static Properties options(Path file, Map<String, String> more) throws IOException {
+  private static Properties loadClientProperties(Path file, Map<String, String> more)
+      throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       options.load(reader);
@@ -208,7 +210,7 @@ class ForwardedPortsTest {
   }
 
   private void write(Path file, String text) throws Exception {
-    try (Admin admin = Admin.create(options(file, Map.of()))) {
+    try (Admin admin = Admin.create(loadClientProperties(file, Map.of()))) {
       if (!admin.listTopics().names().get().contains("orders")) {
         admin
             .createTopics(List.of(new NewTopic("orders", PARTITIONS, (short) 3)))
@@ -217,7 +219,9 @@ class ForwardedPortsTest {
       }
     }
     try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-        options(file, Map.of("acks", "all")), new StringSerializer(), new StringSerializer())) {
+        loadClientProperties(file, Map.of("acks", "all")),
+        new StringSerializer(),
+        new StringSerializer())) {
       for (int i = 0; i < PARTITIONS; i++) {
         producer.send(new ProducerRecord<>("orders", i, null, text + "-" + i)).get();
       }
@@ -227,7 +231,7 @@ class ForwardedPortsTest {
   private static List<String> read(Path file) throws IOException {
     Map<String, String> group = Map.of("group.id", "billing", "auto.offset.reset", "earliest");
     try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-        options(file, group), new StringDeserializer(), new StringDeserializer())) {
+        loadClientProperties(file, group), new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of("orders"));
       TreeSet<String> texts = new TreeSet<>();
       long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
@@ -241,7 +245,7 @@ class ForwardedPortsTest {
   }
 
   /** Returns a free port to use as the first of several consecutive ports. */
-  private static int freePorts() throws IOException {
+  private static int findFreeBasePort() throws IOException {
     try (ServerSocket free = new ServerSocket(0)) {
       return Math.min(free.getLocalPort(), 60_000);
     }

@@ -29,7 +29,7 @@ class GitOpsPageTest {
   private static final List<String> SOPS =
       List.of("kind: Secret\nsops:\n  age:\n    - recipient: age1\n  pgp: []\n");
 
-  private static List<String> documents(String page) {
+  private static List<String> extractYamlDocuments(String page) {
     return BLOCK
         .matcher(page)
         .results()
@@ -42,10 +42,10 @@ class GitOpsPageTest {
         .orElseThrow();
   }
 
-  private static List<String> filled() {
+  private static List<String> documentsWithPlaceholdersFilled() {
     GitCheckout checkout =
         new GitCheckout("", "ssh://git@git.example:2222/a/Shop_Infra.git", "release/1.0");
-    return documents(new GitOpsPage(
+    return extractYamlDocuments(new GitOpsPage(
             checkout,
             List.of(
                 new GitOpsPage.Cluster(
@@ -56,7 +56,8 @@ class GitOpsPageTest {
 
   @Test
   void generatesObjectsForEachCluster() {
-    List<YamlNode> objects = filled().stream().map(GitOpsPageTest::read).toList();
+    List<YamlNode> objects =
+        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::read).toList();
     assertEquals(
         List.of(
             "Application orders-prod infra/deploy/prod orders",
@@ -80,7 +81,8 @@ class GitOpsPageTest {
   /** Flux applies nothing from a bundle if it cannot decrypt one of its objects. */
   @Test
   void addsDecryptionForSopsSecrets() {
-    List<YamlNode> objects = filled().stream().map(GitOpsPageTest::read).toList();
+    List<YamlNode> objects =
+        documentsWithPlaceholdersFilled().stream().map(GitOpsPageTest::read).toList();
     assertEquals("sops-age", objects.get(3).textAt("spec", "decryption", "secretRef", "name"));
     assertEquals("", objects.get(4).textAt("spec", "decryption", "provider"));
     Map.of(
@@ -101,7 +103,7 @@ class GitOpsPageTest {
   @Test
   void objectsMatchArgoCdAndFluxSchemas() throws Exception {
     Path folder = Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
-    for (String document : filled()) {
+    for (String document : documentsWithPlaceholdersFilled()) {
       YamlNode object = read(document);
       Path file = folder.resolve("%s_%s.json"
           .formatted(

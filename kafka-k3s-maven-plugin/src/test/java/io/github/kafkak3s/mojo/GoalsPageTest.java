@@ -30,7 +30,7 @@ class GoalsPageTest {
 
   @Test
   void pageIsUpToDate() throws Exception {
-    Golden.check(CaseFiles.repository().resolve("docs/goals.md"), page(goals()));
+    Golden.check(CaseFiles.repository().resolve("docs/goals.md"), renderPage(goals()));
   }
 
   private static List<MojoDescriptor> goals() throws Exception {
@@ -45,11 +45,11 @@ class GoalsPageTest {
     }
   }
 
-  private static String page(List<MojoDescriptor> goals) throws IOException {
+  private static String renderPage(List<MojoDescriptor> goals) throws IOException {
     StringBuilder page = new StringBuilder(HEAD);
     for (MojoDescriptor goal : goals) {
       page.append("\n## ").append(goal.getGoal()).append("\n\n");
-      page.append(line(goal.getDescription())).append("\n\n");
+      page.append(htmlToMarkdownLine(goal.getDescription())).append("\n\n");
       if (goal.getPhase() != null) {
         page.append("Default phase: `").append(goal.getPhase()).append("`.\n\n");
       }
@@ -60,22 +60,22 @@ class GoalsPageTest {
           .sorted(
               Comparator.comparing((Parameter parameter) -> parameter.getName().startsWith("skip"))
                   .thenComparing(Parameter::getName))
-          .forEach(parameter -> page.append(row(goal, parameter)));
+          .forEach(parameter -> page.append(renderParameterRow(goal, parameter)));
     }
     return page.toString();
   }
 
-  private static String row(MojoDescriptor goal, Parameter parameter) {
+  private static String renderParameterRow(MojoDescriptor goal, Parameter parameter) {
     PlexusConfiguration value = goal.getMojoConfiguration().getChild(parameter.getName());
     String property = value.getValue("").replace("${", "").replace("}", "");
     String standard = value.getAttribute("default-value", "");
     return "| `" + parameter.getName() + "` | `-D" + property + "` |"
         + (standard.isEmpty() ? "" : " `" + standard + "`") + " | "
-        + line(parameter.getDescription()) + " |\n";
+        + htmlToMarkdownLine(parameter.getDescription()) + " |\n";
   }
 
   /** Converts Javadoc HTML to a single line of Markdown. */
-  private static String line(String html) {
+  private static String htmlToMarkdownLine(String html) {
     return html.replaceAll("\\s+", " ")
         .replaceAll("</?code>", "`")
         .replace("|", "\\|")

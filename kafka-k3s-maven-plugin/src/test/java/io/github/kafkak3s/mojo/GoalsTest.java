@@ -42,8 +42,9 @@ class GoalsTest {
 
   @Test
   void headingDefersManualStepsOfRejectedChange() {
-    assertEquals("Manual steps for deploy/kafka:", GenerateOutput.heading("deploy/kafka", true));
-    String refused = GenerateOutput.heading("deploy/kafka", false);
+    assertEquals(
+        "Manual steps for deploy/kafka:", GenerateOutput.manualStepsHeading("deploy/kafka", true));
+    String refused = GenerateOutput.manualStepsHeading("deploy/kafka", false);
     assertTrue(refused.startsWith("Nothing was written."), refused);
     assertTrue(refused.contains("only after"), refused);
   }
@@ -110,7 +111,7 @@ class GoalsTest {
   void buildsExplainCommandForPagesInMessage(ExplainMojo explain) {
     List<String> commands = explain
         .module()
-        .explainPages(
+        .explainPageCommands(
             "follow docs/replace-a-disk.md (docs/replace-a-disk.md, \"If a disk is full\")",
             Map.of("pod", "kafka-1"));
     assertEquals(1, commands.size(), commands::toString);
@@ -222,13 +223,15 @@ class GoalsTest {
 
   @Test
   void parsesLocalPortWithOptionalHost() throws Exception {
-    assertEquals(Optional.of(new FixedPorts("127.0.0.1", 9092)), AbstractLocalMojo.ports("9092"));
     assertEquals(
-        Optional.of(new FixedPorts("k3s.lan", 9092)), AbstractLocalMojo.ports("k3s.lan:9092"));
+        Optional.of(new FixedPorts("127.0.0.1", 9092)), AbstractLocalMojo.parseFixedPorts("9092"));
+    assertEquals(
+        Optional.of(new FixedPorts("k3s.lan", 9092)),
+        AbstractLocalMojo.parseFixedPorts("k3s.lan:9092"));
     for (String wrong : List.of("9092-9094", "65536", ":9092", "")) {
       assertEquals(
           "kafka-k3s.local.port: \"" + wrong + "\" is not like 9092 or 172.17.0.1:9092",
-          assertThrows(MojoFailureException.class, () -> AbstractLocalMojo.ports(wrong))
+          assertThrows(MojoFailureException.class, () -> AbstractLocalMojo.parseFixedPorts(wrong))
               .getMessage());
     }
   }

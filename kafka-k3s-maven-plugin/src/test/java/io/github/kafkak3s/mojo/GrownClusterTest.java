@@ -117,7 +117,7 @@ class GrownClusterTest {
       }
     });
     edits.append("== cluster.state\n").append(grown.get("kafka-provision-configmap.yaml"));
-    Golden.check(CaseFiles.group("growth").resolve(release + ".txt"), edits.toString());
+    Golden.check(CaseFiles.groupDirectory("growth").resolve(release + ".txt"), edits.toString());
   }
 
   /** Returns a kafka.yaml with dedicated controllers and brokers. */

@@ -49,7 +49,7 @@ class GuaranteesTest {
         new LintInput(
             ManifestModel.of(set, LintContexts.of(file), new OptionCatalogues()), List.of()),
         LintSettings.DEFAULT,
-        LintContexts.origin(compilation, bundle, "deploy"));
+        LintContexts.createOriginMapping(compilation, bundle, "deploy"));
     return run.finish(LintSettings.DEFAULT).findings().stream()
         .filter(finding -> finding.rule().id().equals("KK3508"))
         .map(finding -> finding + " | " + finding.consequence() + " | " + finding.help())

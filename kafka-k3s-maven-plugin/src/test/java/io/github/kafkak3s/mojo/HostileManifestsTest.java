@@ -81,48 +81,50 @@ class HostileManifestsTest {
     }
   }
 
-  private List<String> found(String text) throws IOException {
+  private List<String> lintAndListFindings(String text) throws IOException {
     return lint(Map.of("a.yaml", text)).findings().stream()
         .map(finding -> finding.place().toString() + " " + finding.rule().id())
         .toList();
   }
 
-  private static String repeated(int times, IntFunction<String> part) {
+  private static String concatenateParts(int times, IntFunction<String> part) {
     return IntStream.range(0, times).mapToObj(part).collect(Collectors.joining());
   }
 
   @Test
   void rejectsAliasBomb() throws IOException {
     String bomb = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
-        + repeated(
+        + concatenateParts(
             12,
             i -> "a" + (i + 1) + ": &a" + (i + 1) + " ["
                 + String.join(", ", Collections.nCopies(10, "*a" + i)) + "]\n");
-    assertEquals(List.of("a.yaml:7:10 KK1008"), found(bomb));
+    assertEquals(List.of("a.yaml:7:10 KK1008"), lintAndListFindings(bomb));
   }
 
   @Test
   void rejectsMergeKeyBomb() throws IOException {
     String bomb = "a0: &a0 {x0: 1}\n"
-        + repeated(
+        + concatenateParts(
             3_000,
             i -> "a" + (i + 1) + ": &a" + (i + 1) + " {<<: *a" + i + ", x" + (i + 1) + ": 1}\n");
-    assertEquals(List.of("a.yaml:225:7 KK1008"), found(bomb));
+    assertEquals(List.of("a.yaml:225:7 KK1008"), lintAndListFindings(bomb));
   }
 
   @Test
   void rejectsDeepNesting() throws IOException {
-    assertEquals(List.of("a.yaml:1:257 KK1008"), found("[".repeat(1 << 20)));
+    assertEquals(List.of("a.yaml:1:257 KK1008"), lintAndListFindings("[".repeat(1 << 20)));
   }
 
   @Test
   void rejectsOversizedFile() throws IOException {
-    assertEquals(List.of("a.yaml KK1008"), found("a: " + "x".repeat(20_000_000)));
+    assertEquals(List.of("a.yaml KK1008"), lintAndListFindings("a: " + "x".repeat(20_000_000)));
   }
 
   @Test
   void handlesLineOfMaximumSize() throws IOException {
-    assertEquals(List.of("a.yaml:1:1 KK1008"), found("a: " + "x".repeat((16 << 20) - 4) + "\n"));
+    assertEquals(
+        List.of("a.yaml:1:1 KK1008"),
+        lintAndListFindings("a: " + "x".repeat((16 << 20) - 4) + "\n"));
   }
 
   @Test
@@ -130,7 +132,7 @@ class HostileManifestsTest {
     String document = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: a%s}}\n";
     assertEquals(
         List.of(),
-        lintAndAssertLinearAllocation(1_000, size -> repeated(size, document::formatted)));
+        lintAndAssertLinearAllocation(1_000, size -> concatenateParts(size, document::formatted)));
   }
 
   @Test
@@ -143,7 +145,7 @@ class HostileManifestsTest {
   @Test
   void handlesHugeReplicaCount() throws IOException {
     for (String replicas : List.of("2147483647", "9".repeat(400))) {
-      assertHas("KK2103", found(STATEFUL_SET.formatted(replicas, 1, VOTER)));
+      assertHas("KK2103", lintAndListFindings(STATEFUL_SET.formatted(replicas, 1, VOTER)));
     }
   }
 
@@ -186,13 +188,13 @@ class HostileManifestsTest {
         lintAndAssertLinearAllocation(
             100,
             size -> pods.formatted(size, ending)
-                + repeated(size, i -> file.formatted(i, ending, i % (size - 1)))));
+                + concatenateParts(size, i -> file.formatted(i, ending, i % (size - 1)))));
   }
 
   @Test
   void scalesLinearlyWithManyVoters() throws IOException {
     IntFunction<String> voters =
-        size -> repeated(size, i -> i + "@kafka-" + i + ".kafka:9093,") + VOTER;
+        size -> concatenateParts(size, i -> i + "@kafka-" + i + ".kafka:9093,") + VOTER;
     assertHas(
         "KK2102",
         lintAndAssertLinearAllocation(
@@ -206,7 +208,8 @@ class HostileManifestsTest {
         "KK9002",
         lintAndAssertLinearAllocation(
             250,
-            size -> STATEFUL_SET.formatted(3, 1, VOTER) + repeated(size, container::formatted)));
+            size -> STATEFUL_SET.formatted(3, 1, VOTER)
+                + concatenateParts(size, container::formatted)));
   }
 
   @Test
@@ -214,7 +217,8 @@ class HostileManifestsTest {
     IntFunction<String> workload =
         i -> STATEFUL_SET.formatted(3, i, VOTER).replace("name: kafka\n", "name: kafka" + i + "\n")
             + "---\n";
-    assertHas("KK2101", lintAndAssertLinearAllocation(15, size -> repeated(size, workload)));
+    assertHas(
+        "KK2101", lintAndAssertLinearAllocation(15, size -> concatenateParts(size, workload)));
   }
 
   @ParameterizedTest
@@ -240,7 +244,9 @@ class HostileManifestsTest {
     assertHas(
         "KK8016",
         lintAndAssertLinearAllocation(
-            500, size -> configMap + repeated(size, i -> "    l" + i + ".password=Ab" + i + "\n")));
+            500,
+            size ->
+                configMap + concatenateParts(size, i -> "    l" + i + ".password=Ab" + i + "\n")));
   }
 
   @Test
@@ -292,12 +298,12 @@ class HostileManifestsTest {
       throws IOException {
     String small = text.apply(size * TIMES);
     String large = text.apply(4 * size * TIMES);
-    found(small);
-    long before = allocated();
-    found(small);
-    long between = allocated();
-    List<String> found = found(large);
-    long after = allocated();
+    lintAndListFindings(small);
+    long before = allocatedBytes();
+    lintAndListFindings(small);
+    long between = allocatedBytes();
+    List<String> found = lintAndListFindings(large);
+    long after = allocatedBytes();
     assertTrue(
         after - between < 6 * (between - before),
         () -> "%s bytes for one size, %s for four".formatted(between - before, after - between));
@@ -305,7 +311,7 @@ class HostileManifestsTest {
     return found;
   }
 
-  private static long allocated() {
+  private static long allocatedBytes() {
     return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
   }
 }

@@ -38,14 +38,15 @@ class ImportOmissionsTest {
   void namesServiceAddressesThatEnd(String name, String spec, String address) throws Exception {
     write(
         "kafka.yaml",
-        oneNode() + object("v1", "Service", name, "spec: {selector: {app: events}, " + spec + "}"));
+        oneNode()
+            + objectYaml("v1", "Service", name, "spec: {selector: {app: events}, " + spec + "}"));
     assertContains("has no Service for " + address + ". Point clients to events-bootstrap:9092.");
   }
 
   @Test
   void doesNotReportAddressThatStays() throws Exception {
     write("kafka.yaml", oneNode());
-    assertFalse(imported().contains("has no Service for"));
+    assertFalse(importAsSingleLine().contains("has no Service for"));
   }
 
   @ParameterizedTest
@@ -59,8 +60,8 @@ class ImportOmissionsTest {
     "kafka.strimzi.io/v1, KafkaTopic"
   })
   void listsObjectsOfOtherPrograms(String version, String kind) throws Exception {
-    for (String kafka : List.of(oneNode(), strimzi())) {
-      write("kafka.yaml", kafka + object(version, kind, "clerk", ""));
+    for (String kafka : List.of(oneNode(), strimziManifests())) {
+      write("kafka.yaml", kafka + objectYaml(version, kind, "clerk", ""));
       assertContains("Not in here: " + kind + " clerk.");
     }
   }
@@ -71,9 +72,9 @@ class ImportOmissionsTest {
     write(
         "kafka.yaml",
         oneNode().replace("env:\n", envFrom + "\n        env:\n")
-            + object(
+            + objectYaml(
                 "v1", "ConfigMap", "common", "data: {KAFKA_NUM_PARTITIONS: '5', REGION: north}")
-            + object(
+            + objectYaml(
                 "v1",
                 "Pod",
                 "clerk",
@@ -125,7 +126,7 @@ class ImportOmissionsTest {
 
   @Test
   void importsStrimziTopicsFromOtherDirectories() throws Exception {
-    write("cluster/kafka.yaml", strimzi());
+    write("cluster/kafka.yaml", strimziManifests());
     write("topics/crossings.yaml", """
         apiVersion: kafka.strimzi.io/v1
         kind: KafkaTopic
@@ -142,7 +143,7 @@ class ImportOmissionsTest {
     write("prod/values.yaml", "topics: [crossings]\n");
     write("prod/broken.yaml", "a: [\n");
     write("jobs/topics.yaml", topicJob("lay-topics", "--partitions 6"));
-    String text = imported("events");
+    String text = importAsSingleLine("events");
     assertTrue(
         text.contains("not imported: dev/kafka.yaml, jobs/topics.yaml, prod/values.yaml."), text);
     assertTrue(text.contains("Could not be read: prod/broken.yaml"), text);
@@ -160,7 +161,7 @@ class ImportOmissionsTest {
   void doesNotOfferQuorumPortToClients(String written, String other) throws Exception {
     assertTrue(oneNode().contains(CONTROLLER_NAMES) && oneNode().contains(written));
     write("kafka.yaml", oneNode().replace(CONTROLLER_NAMES, "").replace(written, other));
-    String text = imported();
+    String text = importAsSingleLine();
     assertFalse(text.contains("9093"), text);
   }
 
@@ -174,7 +175,7 @@ class ImportOmissionsTest {
   })
   void readsReleaseAnywhereInTag(String tag, String release, boolean mayDiffer) throws Exception {
     write("kafka.yaml", oneNode().replace("apache/kafka:4.1.1", "quay.io/strimzi/kafka:" + tag));
-    String text = imported();
+    String text = importAsSingleLine();
     assertTrue(text.contains("version: " + release), text);
     assertEquals(mayDiffer, text.contains("may differ from the old one"), text);
   }
@@ -208,7 +209,8 @@ class ImportOmissionsTest {
         "/bitnami/kafka         | /bitnami/kafka/"
       })
   void mirroredBitnamiImageKeepsItsVolumes(String pattern, String replacement) throws Exception {
-    String manifests = Files.readString(CaseFiles.group("lint/bases").resolve("bitnami.yaml"))
+    String manifests = Files.readString(
+            CaseFiles.groupDirectory("lint/bases").resolve("bitnami.yaml"))
         .replaceFirst(pattern, replacement.replace("\\n", "\n"));
     for (String image :
         List.of("bitnamilegacy/kafka", "registry.lan/mirror/kafka", "registry.lan/queue")) {
@@ -218,20 +220,20 @@ class ImportOmissionsTest {
   }
 
   private static String oneNode() throws IOException {
-    return Files.readString(CaseFiles.group("lint/bases").resolve("one-node.yaml"));
+    return Files.readString(CaseFiles.groupDirectory("lint/bases").resolve("one-node.yaml"));
   }
 
-  private static String strimzi() throws IOException {
-    return Files.readString(CaseFiles.group("import").resolve("strimzi-jbod/old.yaml"));
+  private static String strimziManifests() throws IOException {
+    return Files.readString(CaseFiles.groupDirectory("import").resolve("strimzi-jbod/old.yaml"));
   }
 
-  private static String object(String version, String kind, String name, String body) {
+  private static String objectYaml(String version, String kind, String name, String body) {
     return "---\napiVersion: %s\nkind: %s\nmetadata: {name: %s}\n%s\n"
         .formatted(version, kind, name, body);
   }
 
   private static String topicJob(String name, String arguments) {
-    return object("batch/v1", "Job", name, """
+    return objectYaml("batch/v1", "Job", name, """
         spec:
           template:
             spec:
@@ -251,21 +253,21 @@ class ImportOmissionsTest {
   }
 
   private void assertContains(String... parts) throws MojoFailureException {
-    String text = imported();
+    String text = importAsSingleLine();
     for (String part : parts) {
       assertTrue(text.contains(part), () -> part + " is missing from " + text);
     }
   }
 
-  private String imported() throws MojoFailureException {
-    return imported(null);
+  private String importAsSingleLine() throws MojoFailureException {
+    return importAsSingleLine(null);
   }
 
   /** Returns the imported kafka.yaml as a single line, without comment markers. */
-  private String imported(String cluster) throws MojoFailureException {
+  private String importAsSingleLine(String cluster) throws MojoFailureException {
     ProjectPaths paths = new ProjectPaths(directory, directory);
     return new ImportTask(new SystemStreamLog(), paths, directory.resolve("new.yaml"))
-        .text(directory, cluster)
+        .generateKafkaYaml(directory, cluster)
         .replaceAll("\\s+(# )?", " ");
   }
 }

@@ -42,7 +42,7 @@ class ImportTaskTest {
   Stream<DynamicTest> importsEveryStyleWithoutLintErrors() throws IOException {
     List<Path> styles = new ArrayList<>(CaseFiles.cases("lint/foreign"));
     styles.addAll(CaseFiles.cases("import"));
-    styles.add(CaseFiles.group("lint/seed").resolve("manifests"));
+    styles.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
     return styles.stream()
         .map(style -> dynamicTest(style.getFileName().toString(), () -> check(style)));
   }
@@ -55,8 +55,9 @@ class ImportTaskTest {
     assertEquals(List.of(), found.errors());
     for (ForeignCluster cluster : found.clusters()) {
       String suffix = found.clusters().size() == 1 ? "" : "-" + cluster.namespace();
-      String text = task.text(cluster, style);
-      Golden.check(CaseFiles.group("import").resolve(style.getFileName() + suffix + ".yaml"), text);
+      String text = task.generateKafkaYaml(cluster, style);
+      Golden.check(
+          CaseFiles.groupDirectory("import").resolve(style.getFileName() + suffix + ".yaml"), text);
       List<Finding> errors = task.linter().apply(text).stream()
           .filter(finding -> finding.severity() == Severity.ERROR)
           .toList();
@@ -86,9 +87,10 @@ class ImportTaskTest {
       String written, String other, String reason, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String manifests = Files.readString(
-        CaseFiles.group("import").resolve("chart-above-image-volume/rendered.yaml"));
+        CaseFiles.groupDirectory("import").resolve("chart-above-image-volume/rendered.yaml"));
     assertTrue(manifests.contains(written));
-    String text = imported(manifests.replace(written, other.replace("\\n", "\n")), directory);
+    String text =
+        importAsSingleLine(manifests.replace(written, other.replace("\\n", "\n")), directory);
     boolean isReused = reason.isEmpty();
     assertEquals(isReused, text.contains("it reuses the disks"), text);
     assertEquals(isReused, text.contains("logDir:"), text);
@@ -107,8 +109,8 @@ class ImportTaskTest {
   void reusesBitnamiVolumesRegardlessOfImageName(
       String image, String mount, String logDir, @TempDir Path directory)
       throws IOException, MojoFailureException {
-    String text = imported(
-        Files.readString(CaseFiles.group("lint/bases").resolve("bitnami.yaml"))
+    String text = importAsSingleLine(
+        Files.readString(CaseFiles.groupDirectory("lint/bases").resolve("bitnami.yaml"))
             .replace("bitnamilegacy/kafka:3.9.0", image)
             .replace("mountPath: /bitnami/kafka", "mountPath: " + mount),
         directory);
@@ -120,8 +122,8 @@ class ImportTaskTest {
 
   @Test
   void importsBothVariablePrefixesForCustomImage(@TempDir Path directory) throws Exception {
-    String text = imported(
-        Files.readString(CaseFiles.group("lint/bases").resolve("one-node.yaml"))
+    String text = importAsSingleLine(
+        Files.readString(CaseFiles.groupDirectory("lint/bases").resolve("one-node.yaml"))
             .replace("apache/kafka", "registry.lan/kafka")
             .replace("env:\n", """
                 env:
@@ -136,8 +138,9 @@ class ImportTaskTest {
 
   @Test
   void listsOmittedUsersWhenClusterHasNoAuthentication(@TempDir Path directory) throws Exception {
-    String text = imported(
-        Files.readString(CaseFiles.group("import").resolve("strimzi-plaintext/cluster.yaml"))
+    String text = importAsSingleLine(
+        Files.readString(
+                CaseFiles.groupDirectory("import").resolve("strimzi-plaintext/cluster.yaml"))
             .replace("    authorization: {type: simple}\n", ""),
         directory);
     assertTrue(text.contains("no listener had authentication: the users ledger, mailer."), text);
@@ -148,43 +151,44 @@ class ImportTaskTest {
   @CsvSource({"33, 33", "200, 200", "9092, 997"})
   void largeReplicaCountDoesNotAffectOtherFields(int written, int imported, @TempDir Path directory)
       throws IOException, MojoFailureException {
-    String pools = Files.readString(CaseFiles.group("import").resolve("strimzi-pools/kafka.yaml"))
+    String pools = Files.readString(
+            CaseFiles.groupDirectory("import").resolve("strimzi-pools/kafka.yaml"))
         .replaceFirst("(?s)(replicas: 3.*?replicas: )3", "$1PODS");
     assertEquals(
-        imported(pools.replace("PODS", "7"), directory)
+        importAsSingleLine(pools.replace("PODS", "7"), directory)
             .replace("replicas: 7", "replicas: " + imported),
-        imported(pools.replace("PODS", String.valueOf(written)), directory));
+        importAsSingleLine(pools.replace("PODS", String.valueOf(written)), directory));
   }
 
   /** Returns the imported kafka.yaml as a single line, without comment markers. */
-  private static String imported(String manifests, Path directory)
+  private static String importAsSingleLine(String manifests, Path directory)
       throws IOException, MojoFailureException {
     Files.writeString(directory.resolve("old.yaml"), manifests);
     return new ImportTask(
             new SystemStreamLog(), new ProjectPaths(directory, directory), directory.resolve("k"))
-        .text(directory, null)
+        .generateKafkaYaml(directory, null)
         .replaceAll("\\s+(# )?", " ");
   }
 
-  private static String text(String style, String name) throws MojoFailureException {
-    Path directory = CaseFiles.group("lint/foreign").resolve(style);
+  private static String importStyle(String style, String name) throws MojoFailureException {
+    Path directory = CaseFiles.groupDirectory("lint/foreign").resolve(style);
     ProjectPaths paths = new ProjectPaths(directory, directory);
     return new ImportTask(new SystemStreamLog(), paths, directory.resolve("kafka.yaml"))
-        .text(directory, name);
+        .generateKafkaYaml(directory, name);
   }
 
   @Test
   void severalClustersAreChosenByName() throws MojoFailureException {
     MojoFailureException open =
-        assertThrows(MojoFailureException.class, () -> text("several-clusters", null));
+        assertThrows(MojoFailureException.class, () -> importStyle("several-clusters", null));
     assertEquals("""
         one kafka.yaml is one cluster; choose one of these with -Dkafka-k3s.name:
           dev/kafka  dev.yaml:1:1
           prod/kafka  prod.yaml:1:1
           stage/kafka  stage.yaml:1:1""", open.getMessage());
-    assertTrue(text("several-clusters", "prod/kafka").contains("namespace: prod"));
+    assertTrue(importStyle("several-clusters", "prod/kafka").contains("namespace: prod"));
     MojoFailureException same =
-        assertThrows(MojoFailureException.class, () -> text("several-clusters", "kafka"));
+        assertThrows(MojoFailureException.class, () -> importStyle("several-clusters", "kafka"));
     assertEquals(open.getMessage(), same.getMessage());
   }
 
@@ -195,8 +199,8 @@ class ImportTaskTest {
    */
   @Test
   void selectsClustersWithSameNameByPath(@TempDir Path directory) throws Exception {
-    String cluster =
-        Files.readString(CaseFiles.group("import").resolve("strimzi-certificates/kafka.yaml"));
+    String cluster = Files.readString(
+        CaseFiles.groupDirectory("import").resolve("strimzi-certificates/kafka.yaml"));
     Path overlays = directory.resolve("overlays");
     Files.createDirectories(overlays.resolve("base"));
     Files.writeString(overlays.resolve("base/kafka.yaml"), cluster);
@@ -218,7 +222,8 @@ class ImportTaskTest {
     ImportTask task = new ImportTask(new SystemStreamLog(), paths, directory.resolve("kafka.yaml"));
     for (Path several : List.of(overlays, files)) {
       for (String name : Arrays.asList(null, "bus", "bus/bus")) {
-        String fault = assertThrows(MojoFailureException.class, () -> task.text(several, name))
+        String fault = assertThrows(
+                MojoFailureException.class, () -> task.generateKafkaYaml(several, name))
             .getMessage();
         String suffix = several == files ? ".yaml" : "";
         String path = several.getFileName() + "/of-";
@@ -226,7 +231,7 @@ class ImportTaskTest {
             "one kafka.yaml is one cluster; choose one of these with -Dkafka-k3s.manifests:\n  "
                 + path + "1" + suffix + "  bus/bus\n  " + path + "3" + suffix + "  bus/bus",
             fault);
-        String chosen = task.text(directory.resolve(path + "1" + suffix), null);
+        String chosen = task.generateKafkaYaml(directory.resolve(path + "1" + suffix), null);
         assertTrue(chosen.contains("replicas: 1"), chosen);
       }
     }
@@ -235,7 +240,7 @@ class ImportTaskTest {
   @Test
   void rejectsUnknownClusterName() {
     MojoFailureException fault =
-        assertThrows(MojoFailureException.class, () -> text("list", "kafka2"));
+        assertThrows(MojoFailureException.class, () -> importStyle("list", "kafka2"));
     assertEquals(
         "kafka-k3s.name: \"kafka2\" is not the name of one of these:\n  iot/kafka  export.json:16:5",
         fault.getMessage());
@@ -244,19 +249,19 @@ class ImportTaskTest {
   /** Covers {@code kubectl get all -o yaml} output in the encodings that Windows uses. */
   @Test
   void exportsAreReadInAnyEncoding(@TempDir Path directory) throws Exception {
-    String source = Files.readString(CaseFiles.group("import").resolve("export/all.yaml"));
+    String source = Files.readString(CaseFiles.groupDirectory("import").resolve("export/all.yaml"));
     Path file = directory.resolve("all.yaml");
     ProjectPaths paths = new ProjectPaths(directory, directory);
     ImportTask task = new ImportTask(new SystemStreamLog(), paths, directory.resolve("kafka.yaml"));
     Files.writeString(file, source);
-    String expected = task.text(file, null);
+    String expected = task.generateKafkaYaml(file, null);
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Files.writeString(file, "\ufeff" + source.replace("\n", "\r\n"), charset);
-      assertEquals(expected, task.text(file, null));
+      assertEquals(expected, task.generateKafkaYaml(file, null));
     }
     Files.writeString(file, source.replace("  ", "\t"));
     MojoFailureException fault =
-        assertThrows(MojoFailureException.class, () -> task.text(file, null));
+        assertThrows(MojoFailureException.class, () -> task.generateKafkaYaml(file, null));
     assertTrue(
         fault.getMessage().contains("all.yaml:4:1: error KK1008 not-a-manifest: found character"),
         fault.getMessage());
@@ -276,7 +281,7 @@ class ImportTaskTest {
       // The operator sections of a Strimzi resource have no equivalent in kafka.yaml, so the test
       // inserts no unknown marker fields into those sections.
       for (String line : Files.readString(
-              CaseFiles.group("import").resolve(name).resolve("kafka.yaml"))
+              CaseFiles.groupDirectory("import").resolve(name).resolve("kafka.yaml"))
           .replace("Operator: {}", "Operator:")
           .lines()
           .toList()) {
@@ -298,7 +303,8 @@ class ImportTaskTest {
       Files.writeString(style.resolve("kafka.yaml"), source);
       ImportTask task = new ImportTask(
           new SystemStreamLog(), new ProjectPaths(directory, directory), directory.resolve("a"));
-      String text = task.text(task.read(style).clusters().get(0), style).replaceAll("\n *# ", " ");
+      String text = task.generateKafkaYaml(task.read(style).clusters().get(0), style)
+          .replaceAll("\n *# ", " ");
       parents.forEach((marker, parent) -> assertTrue(
           text.contains(marker)
               || text.matches("(?s).*Not carried over[^\n]*\\b" + parent + "[,.].*"),

@@ -88,7 +88,7 @@ final class LintFuzzTarget {
   }
 
   /** Lints the manifests generated from a fuzz input. The input also selects the report format. */
-  void manifests(byte[] bytes) throws IOException {
+  void lintFuzzedManifests(byte[] bytes) throws IOException {
     ManifestInput input = inputs.of(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path directory = memory.getPath("/manifests");
@@ -98,7 +98,7 @@ final class LintFuzzTarget {
       finishAndVerify(run, texts, input.settings(), Set.of(input.output() % OUTPUTS));
       if (input.baseline().isPresent()) {
         String text =
-            baselines.mutated(run.baselineText("", "./"), input.baseline().get());
+            baselines.mutate(run.baselineText("", "./"), input.baseline().get());
         LintRun next = run(Baseline.parse("baseline", text, "./"));
         texts = lintBundles(next, directory, input);
         texts.put("baseline", text);
@@ -137,7 +137,7 @@ final class LintFuzzTarget {
       LintInput subject = new LintInput(ManifestModel.of(set, intent, catalogues), faults.sorted());
       BundleFindings found = run.check(subject, Origin.ITSELF);
       run.add(found, settings);
-      run.prove(found);
+      run.addProofs(found);
     }
     unreadable.sorted().forEach(finding -> run.add(finding, settings));
     return texts;
@@ -157,8 +157,8 @@ final class LintFuzzTarget {
   private KafkaInput kafkaInput(byte[] bytes) {
     Choices choices = new Choices(bytes);
     String file = choices.of(kafkaFiles);
-    int output = choices.below(256);
-    String text = kafkaYaml.mutated(file, choices);
+    int output = choices.nextIntBelow(256);
+    String text = kafkaYaml.mutate(file, choices);
     return new KafkaInput(text, ManifestInputs.bytes(text, choices), output);
   }
 
@@ -169,7 +169,7 @@ final class LintFuzzTarget {
   }
 
   /** Compiles a mutated kafka.yaml and, if it compiles, lints the resulting manifests. */
-  void kafkaFile(byte[] bytes) throws IOException {
+  void lintFuzzedKafkaFile(byte[] bytes) throws IOException {
     KafkaInput input = kafkaInput(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path base = Files.createDirectories(memory.getPath("/project"));
@@ -199,7 +199,7 @@ final class LintFuzzTarget {
           run,
           new LintInput(observation, faults.sorted()),
           LintContexts.settings(file.spec()),
-          LintContexts.origin(compilation, bundle, "deploy"));
+          LintContexts.createOriginMapping(compilation, bundle, "deploy"));
     }
     finishAndVerify(run, texts, LintSettings.DEFAULT, Set.of(output % OUTPUTS));
   }

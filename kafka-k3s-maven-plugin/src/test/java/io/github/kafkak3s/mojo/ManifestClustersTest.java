@@ -23,7 +23,7 @@ class ManifestClustersTest {
   @TempDir
   Path root;
 
-  private ManifestClusters found() {
+  private ManifestClusters findClusters() {
     return ManifestClusters.of(new ProjectPaths(root, root), root.resolve("k8s"), Optional.empty());
   }
 
@@ -33,7 +33,7 @@ class ManifestClustersTest {
     Files.write(file, List.of(lines));
   }
 
-  private void bundle(String directory) throws IOException {
+  private void copyBundleTo(String directory) throws IOException {
     Path from = Path.of(System.getProperty("basedir"), ENVIRONMENT);
     Files.createDirectories(root.resolve(directory));
     List<Path> files;
@@ -45,7 +45,7 @@ class ManifestClustersTest {
     }
   }
 
-  private void workload(String file, String image) throws IOException {
+  private void writeWorkload(String file, String image) throws IOException {
     write(
         file,
         "apiVersion: apps/v1",
@@ -60,10 +60,10 @@ class ManifestClustersTest {
 
   @Test
   void findsAllClustersAndListsSkippedDirectories() throws Exception {
-    bundle("k8s/one");
-    bundle("k8s/two");
-    workload("k8s/web/web.yaml", "nginx:1.27");
-    ManifestClusters found = found();
+    copyBundleTo("k8s/one");
+    copyBundleTo("k8s/two");
+    writeWorkload("k8s/web/web.yaml", "nginx:1.27");
+    ManifestClusters found = findClusters();
     assertEquals(
         List.of("k8s/one", "k8s/two"),
         found.clusters().stream().map(RunnableCluster::directory).toList());
@@ -74,8 +74,8 @@ class ManifestClustersTest {
 
   @Test
   void listsWorkloadsWhenDirectoryHasNoKafka() throws Exception {
-    workload("k8s/web.yaml", "nginx:1.27");
-    workload("k8s/own/kafka.yaml", "registry.example/team/kafka:1");
+    writeWorkload("k8s/web.yaml", "nginx:1.27");
+    writeWorkload("k8s/own/kafka.yaml", "registry.example/team/kafka:1");
     write(
         "k8s/strimzi/kafka.yaml",
         "apiVersion: kafka.strimzi.io/v1",
@@ -89,7 +89,7 @@ class ManifestClustersTest {
             + "\n  k8s/strimzi/kafka.yaml:1:1: not followed: what is generated from Kafka orders"
             + " (kafka.strimzi.io)"
             + END,
-        found().noClusterMessage());
+        findClusters().noClusterMessage());
   }
 
   @Test
@@ -99,7 +99,7 @@ class ManifestClustersTest {
         "apiVersion: kafka-k3s/v1",
         "kind: KafkaCluster",
         "metadata: {name: orders}");
-    String said = found().noClusterMessage();
+    String said = findClusters().noClusterMessage();
     assertTrue(
         said.contains("k8s/kafka.yaml:1:1: this is a kafka.yaml, not a manifest; rehearse it"
             + " with -Dkafka-k3s.file instead of -Dkafka-k3s.manifests"),
@@ -111,7 +111,7 @@ class ManifestClustersTest {
     Files.createDirectories(root.resolve("k8s"));
     assertEquals(
         "k8s has no manifests: no file in it is named *.yaml, *.yml or *.json",
-        found().noClusterMessage());
+        findClusters().noClusterMessage());
     write(
         "k8s/service.yaml",
         "apiVersion: v1",
@@ -120,6 +120,6 @@ class ManifestClustersTest {
         "spec: {ports: [{port: 9092}]}");
     assertEquals(
         "k8s has no pod that runs Kafka, in 1 file without any workload" + END,
-        found().noClusterMessage());
+        findClusters().noClusterMessage());
   }
 }

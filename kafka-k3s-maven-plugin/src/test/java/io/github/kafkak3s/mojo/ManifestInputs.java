@@ -42,14 +42,15 @@ final class ManifestInputs {
   ManifestInputs() throws IOException {
     bundles.addAll(RuleCases.texts());
     for (String name : GoodBundles.names()) {
-      bundles.add(GoodBundles.texts(name));
+      bundles.add(GoodBundles.readFiles(name));
     }
     for (Path directory : CaseFiles.cases("lint/foreign")) {
-      bundles.add(CaseFiles.texts(directory));
+      bundles.add(CaseFiles.readFiles(directory));
     }
-    bundles.add(CaseFiles.texts(CaseFiles.group("lint/seed")));
+    bundles.add(CaseFiles.readFiles(CaseFiles.groupDirectory("lint/seed")));
     for (Path directory : CaseFiles.cases("bundles")) {
-      bundles.add(CaseFiles.texts(GoldenBundles.deploy(directory.getFileName().toString())));
+      bundles.add(CaseFiles.readFiles(
+          GoldenBundles.compileToDirectory(directory.getFileName().toString())));
     }
     bundles.removeIf(Map::isEmpty);
     for (Map<String, String> bundle : bundles) {
@@ -68,20 +69,20 @@ final class ManifestInputs {
   ManifestInput of(byte[] bytes) {
     Choices choices = new Choices(bytes);
     SortedMap<String, String> texts = new TreeMap<>(choices.of(bundles));
-    int output = choices.below(256);
-    if (choices.below(8) == 7) {
+    int output = choices.nextIntBelow(256);
+    if (choices.nextIntBelow(8) == 7) {
       choices.of(bundles).forEach((file, text) -> texts.put("b-" + file, text));
     }
-    if (choices.below(8) == 7) {
-      texts.put("kustomization.yaml", kustomization(texts, choices));
+    if (choices.nextIntBelow(8) == 7) {
+      texts.put("kustomization.yaml", chooseKustomization(texts, choices));
     }
-    LintContext intent = intent(choices);
-    LintSettings settings = settings(choices);
-    boolean hasBaseline = choices.below(16) == 15;
+    LintContext intent = chooseLintContext(choices);
+    LintSettings settings = chooseLintSettings(choices);
+    boolean hasBaseline = choices.nextIntBelow(16) == 15;
     List<String> files = List.copyOf(texts.keySet());
-    int changed = 1 + choices.below(Math.min(3, files.size()));
+    int changed = 1 + choices.nextIntBelow(Math.min(3, files.size()));
     for (int i = 0; i < changed; i++) {
-      texts.compute(choices.of(files), (file, text) -> mutator.mutated(text, choices));
+      texts.compute(choices.of(files), (file, text) -> mutator.mutate(text, choices));
     }
     SortedMap<String, byte[]> written = new TreeMap<>();
     texts.forEach((file, text) -> written.put(file, bytes(text, choices)));
@@ -90,8 +91,8 @@ final class ManifestInputs {
   }
 
   /** Returns a kustomization for the given files, or a kustomization from another bundle. */
-  private String kustomization(SortedMap<String, String> texts, Choices choices) {
-    if (choices.below(2) == 0) {
+  private String chooseKustomization(SortedMap<String, String> texts, Choices choices) {
+    if (choices.nextIntBelow(2) == 0) {
       return choices.of(kustomizations);
     }
     String file = choices.of(List.copyOf(texts.keySet()));
@@ -113,20 +114,21 @@ final class ManifestInputs {
 
   static byte[] bytes(String text, Choices choices) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > 0 && choices.below(32) == 31) {
-      bytes[choices.below(bytes.length)] = (byte) choices.below(256);
+    if (bytes.length > 0 && choices.nextIntBelow(32) == 31) {
+      bytes[choices.nextIntBelow(bytes.length)] = (byte) choices.nextIntBelow(256);
     }
     return bytes;
   }
 
-  private static LintContext intent(Choices choices) {
+  private static LintContext chooseLintContext(Choices choices) {
     LintContext none = LintContext.NONE;
-    return switch (choices.below(4)) {
+    return switch (choices.nextIntBelow(4)) {
       case 0 -> none;
       case 1 -> none.withNodes(LintContext.placeholderNodes(1, 2));
       case 2 ->
         new LintContext(
-            Optional.of(LintContext.placeholderNodes(choices.below(12), choices.below(4))),
+            Optional.of(
+                LintContext.placeholderNodes(choices.nextIntBelow(12), choices.nextIntBelow(4))),
             Optional.of("1.35"),
             Optional.of("servicelb"),
             none.release(),
@@ -135,7 +137,7 @@ final class ManifestInputs {
             List.of(new Guarantee(
                 choices.of(List.of(Guarantee.Promise.values())),
                 choices.of(List.of(Guarantee.Domain.values())),
-                choices.below(4),
+                choices.nextIntBelow(4),
                 HERE)),
             Optional.empty());
       default ->
@@ -151,18 +153,18 @@ final class ManifestInputs {
     };
   }
 
-  private LintSettings settings(Choices choices) {
-    if (choices.below(8) < 7) {
+  private LintSettings chooseLintSettings(Choices choices) {
+    if (choices.nextIntBelow(8) < 7) {
       return LintSettings.DEFAULT;
     }
     Map<String, LintSettings.Decision> decisions = new HashMap<>();
-    int count = 1 + choices.below(4);
+    int count = 1 + choices.nextIntBelow(4);
     for (int i = 0; i < count; i++) {
       Rule rule = choices.of(rules);
       List<Severity> severities = List.of(Severity.values());
-      int severity = choices.below(severities.size() + 1);
+      int severity = choices.nextIntBelow(severities.size() + 1);
       decisions.put(
-          choices.below(2) == 0 ? rule.id() : rule.slug(),
+          choices.nextIntBelow(2) == 0 ? rule.id() : rule.slug(),
           new LintSettings.Decision(
               severity == 0 ? Optional.empty() : Optional.of(severities.get(severity - 1)),
               "because",

@@ -68,7 +68,7 @@ class OwnOutputTest {
   void helpRefersToKafkaYamlFields() {
     Map<String, String> help = new TreeMap<>();
     for (Finding finding :
-        lint(CaseFiles.group("bundles").resolve("zones-and-disks")).findings()) {
+        lint(CaseFiles.groupDirectory("bundles").resolve("zones-and-disks")).findings()) {
       help.put(finding.rule().id(), finding.help());
     }
     assertEquals(
@@ -87,19 +87,19 @@ class OwnOutputTest {
         .map(name -> dynamicTest(
             name,
             () -> checkReleases(
-                CaseFiles.group("bundles").resolve(name),
+                CaseFiles.groupDirectory("bundles").resolve(name),
                 Files.createDirectory(copies.resolve(name)))));
   }
 
   private static void checkReleases(Path directory, Path copy) throws IOException {
-    CaseFiles.replace(copy, CaseFiles.texts(directory));
+    CaseFiles.replace(copy, CaseFiles.readFiles(directory));
     String text = Files.readString(directory.resolve("kafka.yaml"));
     List<String> usual = Files.readAllLines(directory.resolve("lint.txt")).stream()
         .map(OwnOutputTest::withoutNumbers)
         .toList();
     StringBuilder said = new StringBuilder();
     Map<String, KafkaRelease> last = new LinkedHashMap<>();
-    KafkaReleases.all().forEach(release -> last.put(release.line(), release));
+    KafkaReleases.all().forEach(release -> last.put(release.minorVersion(), release));
     for (KafkaRelease release : last.values()) {
       Files.writeString(
           copy.resolve("kafka.yaml"),
@@ -110,9 +110,9 @@ class OwnOutputTest {
       List<String> lines = compilation.isEmpty()
           ? List.of("refused: " + findings.sorted().get(0))
           : differences(usual, lint(compilation.get(), findings));
-      lines.forEach(line -> said.append(release.line())
+      lines.forEach(line -> said.append(release.minorVersion())
           .append(' ')
-          .append(line.replace(release.version(), release.line()))
+          .append(line.replace(release.version(), release.minorVersion()))
           .append('\n'));
     }
     Golden.check(directory.resolve("lint-releases.txt"), said.toString());
@@ -153,7 +153,7 @@ class OwnOutputTest {
           run,
           new LintInput(observation, findings.sorted()),
           LintContexts.settings(file.spec()),
-          LintContexts.origin(compilation, bundle, "deploy"));
+          LintContexts.createOriginMapping(compilation, bundle, "deploy"));
     }
     return run.finish(LintSettings.DEFAULT);
   }

@@ -16,7 +16,7 @@ class ProjectPathsTest {
   void singleProjectPathsHaveNoPrefix() {
     ProjectPaths paths = new ProjectPaths(root, root);
     assertEquals("", paths.prefix());
-    assertEquals("kafka.yaml", paths.name(root.resolve("kafka.yaml")));
+    assertEquals("kafka.yaml", paths.relativeToProject(root.resolve("kafka.yaml")));
     assertEquals("deploy/kafka", paths.displayPath(root.resolve("deploy/x/../kafka")));
     assertEquals(".", paths.displayPath(root));
   }
@@ -25,7 +25,7 @@ class ProjectPathsTest {
   void displaysModulePathsRelativeToBuildRoot() {
     ProjectPaths paths = new ProjectPaths(root, root.resolve("services/orders"));
     assertEquals("services/orders/", paths.prefix());
-    assertEquals("kafka.yaml", paths.name(paths.base().resolve("kafka.yaml")));
+    assertEquals("kafka.yaml", paths.relativeToProject(paths.base().resolve("kafka.yaml")));
     assertEquals(
         "services/orders/kafka.yaml", paths.displayPath(paths.base().resolve("kafka.yaml")));
     assertEquals("services/orders", paths.displayPath(paths.base()));
@@ -47,7 +47,7 @@ class ProjectPathsTest {
   void handlesPathsOutsideProject() {
     ProjectPaths paths = new ProjectPaths(root.resolve("build"), root.resolve("orders"));
     assertEquals("../orders/", paths.prefix());
-    assertEquals("../kafka.yaml", paths.name(root.resolve("kafka.yaml")));
+    assertEquals("../kafka.yaml", paths.relativeToProject(root.resolve("kafka.yaml")));
     assertEquals("../kafka.yaml", paths.displayPath(root.resolve("kafka.yaml")));
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the report directory names for multiple clusters. */
 class RehearseTaskTest {
   private static RunnableCluster cluster(String directory, String golden) throws Exception {
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     return new RunnableCluster(directory, bundle, bundle.clusters().get(0));
   }
 
@@ -18,7 +18,7 @@ class RehearseTaskTest {
   void namesDirectoriesAfterClusters() throws Exception {
     assertEquals(
         List.of("kafka-kafka", "kafka-orders-brokers"),
-        RehearseTask.directories(
+        RehearseTask.uniqueDirectoryNames(
             List.of(cluster("k8s/one", "smallest"), cluster("k8s/two", "dedicated"))));
   }
 
@@ -26,12 +26,13 @@ class RehearseTaskTest {
   void disambiguatesClustersWithSameName() throws Exception {
     assertEquals(
         List.of("deploy-test-kafka-kafka", "kafka-orders-brokers", "deploy-prod-kafka-kafka"),
-        RehearseTask.directories(List.of(
+        RehearseTask.uniqueDirectoryNames(List.of(
             cluster("deploy/test", "smallest"),
             cluster("deploy/test", "dedicated"),
             cluster("deploy/prod", "smallest"))));
     assertEquals(
         List.of("a-b-kafka-kafka", "a-b-kafka-kafka-2"),
-        RehearseTask.directories(List.of(cluster("a/b", "smallest"), cluster("a-b", "smallest"))));
+        RehearseTask.uniqueDirectoryNames(
+            List.of(cluster("a/b", "smallest"), cluster("a-b", "smallest"))));
   }
 }

@@ -24,7 +24,7 @@ class RepairCommandTest {
   private final PluginDescriptor descriptor = new PluginDescriptor();
 
   @BeforeEach
-  void describe() {
+  void setUpPluginDescriptor() {
     descriptor.setGroupId("io.github.kafkak3s");
     descriptor.setArtifactId("kafka-k3s-maven-plugin");
     descriptor.setVersion("1.2.3");
@@ -33,7 +33,7 @@ class RepairCommandTest {
 
   @Test
   void usesPrefixWhenPluginIsDeclared() throws IOException {
-    assertEquals("mvn kafka-k3s:generate", generate(declaring("pom.xml")));
+    assertEquals("mvn kafka-k3s:generate", generate(projectDeclaringPlugin("pom.xml")));
   }
 
   @Test
@@ -53,42 +53,45 @@ class RepairCommandTest {
 
   @Test
   void modulePathIsRelativeToWorkingDirectory() throws IOException {
-    MavenProject project = declaring("services/orders/pom.xml");
+    MavenProject project = projectDeclaringPlugin("services/orders/pom.xml");
     assertEquals("mvn -f services/orders kafka-k3s:generate", generate(project));
     assertEquals(
         "mvn -f ../services/orders kafka-k3s:generate",
-        RepairCommand.call(root.resolve("elsewhere"), project, descriptor, "generate", Map.of()));
+        RepairCommand.buildMavenCommand(
+            root.resolve("elsewhere"), project, descriptor, "generate", Map.of()));
   }
 
   @Test
   void passesNonStandardPomFileName() throws IOException {
-    assertEquals("mvn -f kafka-pom.xml kafka-k3s:generate", generate(declaring("kafka-pom.xml")));
+    assertEquals(
+        "mvn -f kafka-pom.xml kafka-k3s:generate",
+        generate(projectDeclaringPlugin("kafka-pom.xml")));
   }
 
   @Test
   void ignoresFlattenedPom() throws IOException {
     Files.createFile(root.resolve("pom.xml"));
-    assertEquals("mvn kafka-k3s:generate", generate(declaring(".flattened-pom.xml")));
+    assertEquals("mvn kafka-k3s:generate", generate(projectDeclaringPlugin(".flattened-pom.xml")));
   }
 
   @Test
   void repeatsOptionsAndQuotesThem() throws IOException {
-    MavenProject project = declaring("pom.xml");
+    MavenProject project = projectDeclaringPlugin("pom.xml");
     Map<String, String> options = new LinkedHashMap<>();
     options.put("kafka-k3s.file", "my files/kafka.yaml");
     options.put("kafka-k3s.environment", "prod");
     assertEquals(
         "mvn kafka-k3s:generate \"-Dkafka-k3s.file=my files/kafka.yaml\""
             + " -Dkafka-k3s.environment=prod",
-        RepairCommand.call(root, project, descriptor, "generate", options));
+        RepairCommand.buildMavenCommand(root, project, descriptor, "generate", options));
   }
 
   private String generate(MavenProject project) {
-    return RepairCommand.call(root, project, descriptor, "generate", Map.of());
+    return RepairCommand.buildMavenCommand(root, project, descriptor, "generate", Map.of());
   }
 
   /** Returns a project that declares the plugin in its build section. */
-  private MavenProject declaring(String pom) throws IOException {
+  private MavenProject projectDeclaringPlugin(String pom) throws IOException {
     MavenProject project = project(pom);
     project.getBuild().addPlugin(plugin());
     return project;

@@ -40,7 +40,8 @@ class ReusedVolumesPageTest {
   void pageCommandsMatchImportedNames(String source, String claim) throws IOException {
     Path repository = CaseFiles.repository();
     String page = Files.readString(repository.resolve("docs/taking-over-disks.md"));
-    String imported = Files.readString(CaseFiles.group("import").resolve(source + ".yaml"));
+    String imported =
+        Files.readString(CaseFiles.groupDirectory("import").resolve(source + ".yaml"));
     String name = read(imported).textAt("metadata", "name");
     assertTrue(page.contains("kubectl apply -k deploy/" + name + "\n"), page);
     assertTrue(page.contains("-l kafka-k3s/cluster=" + name + "\n"), page);
@@ -70,7 +71,8 @@ class ReusedVolumesPageTest {
     Matcher example = EXAMPLE.matcher(
         Files.readString(CaseFiles.repository().resolve("docs/taking-over-disks.md")));
     assertTrue(example.find());
-    String imported = Files.readString(CaseFiles.group("import").resolve("bitnami-chart.yaml"));
+    String imported =
+        Files.readString(CaseFiles.groupDirectory("import").resolve("bitnami-chart.yaml"));
     for (String text : List.of(imported, example.group(1))) {
       assertEquals("3", read(text).textAt("spec", "nodePools", "controller", "replicas"), text);
     }

@@ -56,7 +56,7 @@ class RevertedCommitTest {
   private Path directory;
 
   @BeforeEach
-  void begin() throws Exception {
+  void initGitRepository() throws Exception {
     when(session.getExecutionRootDirectory()).thenReturn(directory.toString());
     git("init", "-q", "-b", "main");
     git("config", "user.name", "test");
@@ -133,7 +133,7 @@ class RevertedCommitTest {
     MojoExtension.setVariableValueToObject(generate, "accept", rules);
     clearInvocations(log);
     run(generate);
-    String advice = lines("warn").stream()
+    String advice = loggedLines("warn").stream()
         .filter(line -> line.startsWith("kafka-k3s.accept=KK9504,KK9505 accepts nothing: "))
         .findFirst()
         .orElseThrow();
@@ -169,7 +169,7 @@ class RevertedCommitTest {
       assertTrue(
           e.getMessage().contains("run: git restore --source=main deploy && mvn "), e.getMessage());
     }
-    return lines("error").stream()
+    return loggedLines("error").stream()
         .filter(line -> line.contains(": error KK"))
         .map(line -> line.replaceAll("main:deploy/kafka/\\S+: error (KK\\d+).*", "$1"))
         .sorted()
@@ -187,7 +187,7 @@ class RevertedCommitTest {
     goal.execute();
   }
 
-  private List<String> lines(String level) {
+  private List<String> loggedLines(String level) {
     return mockingDetails(log).getInvocations().stream()
         .filter(call -> call.getMethod().getName().equals(level))
         .map(call -> call.getArguments()[0].toString())

@@ -39,7 +39,7 @@ class SecretsMojoTest {
   @Inject
   private MavenSession session;
 
-  private String directory(SecretsMojo secrets) throws Exception {
+  private String configureSecretsDirectory(SecretsMojo secrets) throws Exception {
     when(session.getExecutionRootDirectory()).thenReturn(temporary.toString());
     MojoExtension.setVariableValueToObject(secrets, "secretsDirectory", temporary.toFile());
     MojoExtension.setVariableValueToObject(
@@ -52,7 +52,7 @@ class SecretsMojoTest {
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsWrittenSecretsAndCommandsToApplyThem(SecretsMojo secrets) throws Exception {
-    String directory = directory(secrets);
+    String directory = configureSecretsDirectory(secrets);
     secrets.execute();
     verify(log)
         .info("Wrote to " + directory + ", readable only by you: orders-tls, orders-user-shop");
@@ -87,7 +87,7 @@ class SecretsMojoTest {
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsRestoreCommandWhenSecretsExistLocally(SecretsMojo secrets) throws Exception {
-    String directory = directory(secrets);
+    String directory = configureSecretsDirectory(secrets);
     String back = "To create all missing Secrets, for example after the namespace was deleted:"
         + " kubectl create -f " + directory;
     secrets.execute();
@@ -104,7 +104,7 @@ class SecretsMojoTest {
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void doesNotCreateSecondCaInFreshClone(SecretsMojo secrets) throws Exception {
-    String directory = directory(secrets);
+    String directory = configureSecretsDirectory(secrets);
     secrets.execute();
     verify(log).info(startsWith("Commit "));
     for (File file : temporary.resolve("orders").toFile().listFiles()) {
@@ -132,7 +132,7 @@ class SecretsMojoTest {
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void refusesToWriteIntoManifestDirectory(SecretsMojo secrets) throws Exception {
-    String directory = directory(secrets);
+    String directory = configureSecretsDirectory(secrets);
     Path bundle = Files.createDirectory(temporary.resolve("orders"));
     Files.createFile(bundle.resolve("kustomization.yaml"));
     assertEquals(

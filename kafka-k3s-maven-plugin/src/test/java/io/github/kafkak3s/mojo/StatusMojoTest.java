@@ -36,7 +36,8 @@ class StatusMojoTest {
   private MavenSession session;
 
   /** Runs the goal on manifests for the given environments and returns the failure message. */
-  private String failure(StatusMojo status, String... environments) throws Exception {
+  private String runAndGetFailureMessage(StatusMojo status, String... environments)
+      throws Exception {
     when(session.getExecutionRootDirectory()).thenReturn(temporary.toString());
     for (String environment : environments) {
       Path directory = Files.createDirectory(temporary.resolve(environment));
@@ -52,7 +53,7 @@ class StatusMojoTest {
   void failsForUnknownEnvironment(StatusMojo status) throws Exception {
     assertEquals(
         "kafka-k3s.environment: prodd is not one of the clusters in .: production, test",
-        failure(status, "production", "test"));
+        runAndGetFailureMessage(status, "production", "test"));
   }
 
   @Test
@@ -60,13 +61,13 @@ class StatusMojoTest {
   void requiresEnvironmentWhenThereAreSeveral(StatusMojo status) throws Exception {
     assertEquals(
         "kafka-k3s.environment: name one of the clusters in .: production, test",
-        failure(status, "production", "test"));
+        runAndGetFailureMessage(status, "production", "test"));
   }
 
   @Test
   @InjectMojo(goal = "status", pom = "pom.xml")
   @MojoParameter(name = "failOn", value = "error")
   void failsWithoutManifestsWhenFailOnIsSet(StatusMojo status) throws Exception {
-    assertEquals("No manifests of Kafka in .", failure(status));
+    assertEquals("No manifests of Kafka in .", runAndGetFailureMessage(status));
   }
 }

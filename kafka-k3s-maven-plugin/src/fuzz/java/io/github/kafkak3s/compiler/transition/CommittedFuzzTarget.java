@@ -40,8 +40,8 @@ final class CommittedFuzzTarget {
           .ifPresent(compilation -> bundles.addAll(compilation.bundles()));
     }
     for (TransitionCase change : TransitionCase.all()) {
-      bundles.addAll(change.committed());
-      bundles.addAll(change.next());
+      bundles.addAll(change.compileBeforeChange());
+      bundles.addAll(change.compileAfterChange());
     }
     mutator = new ManifestMutator(
         bundles.stream().flatMap(bundle -> bundle.files().values().stream()).toList(),
@@ -50,7 +50,7 @@ final class CommittedFuzzTarget {
 
   /** Mutates a committed bundle and compares it with a new bundle. */
   void compare(byte[] bytes) throws IOException {
-    Input input = input(bytes);
+    Input input = decodeInput(bytes);
     try (FileSystem memory = Jimfs.newFileSystem(Configuration.unix())) {
       Path output = memory.getPath("/deploy");
       write(input, output);
@@ -65,7 +65,7 @@ final class CommittedFuzzTarget {
 
   /** Writes the files generated from a fuzz input. */
   void write(byte[] bytes, Path output) throws IOException {
-    write(input(bytes), output);
+    write(decodeInput(bytes), output);
   }
 
   private static void write(Input input, Path output) throws IOException {
@@ -77,15 +77,15 @@ final class CommittedFuzzTarget {
     }
   }
 
-  private Input input(byte[] bytes) {
+  private Input decodeInput(byte[] bytes) {
     Choices choices = new Choices(bytes);
     Bundle next = choices.of(bundles);
     Map<String, String> committed =
-        new TreeMap<>((choices.below(2) == 0 ? next : choices.of(bundles)).files());
+        new TreeMap<>((choices.nextIntBelow(2) == 0 ? next : choices.of(bundles)).files());
     List<String> names = List.copyOf(committed.keySet());
-    int changed = 1 + choices.below(3);
+    int changed = 1 + choices.nextIntBelow(3);
     for (int i = 0; i < changed; i++) {
-      committed.compute(choices.of(names), (file, text) -> changed(text, choices));
+      committed.compute(choices.of(names), (file, text) -> mutateFile(text, choices));
     }
     return new Input(committed, next);
   }
@@ -93,9 +93,9 @@ final class CommittedFuzzTarget {
   /**
    * Mutates a file and usually restores its header, because files without the header are not read.
    */
-  private String changed(String text, Choices choices) {
-    String changed = mutator.mutated(text, choices);
-    return changed.startsWith(Ownership.HEADER) || choices.below(8) == 7
+  private String mutateFile(String text, Choices choices) {
+    String changed = mutator.mutate(text, choices);
+    return changed.startsWith(Ownership.HEADER) || choices.nextIntBelow(8) == 7
         ? changed
         : Ownership.HEADER + changed;
   }

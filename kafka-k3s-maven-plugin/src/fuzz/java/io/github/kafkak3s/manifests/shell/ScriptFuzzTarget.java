@@ -132,24 +132,24 @@ final class ScriptFuzzTarget {
 
   ScriptFuzzTarget() throws IOException {
     for (String script : ShellCorpusTest.scripts()) {
-      scripts.add(Files.readString(CaseFiles.group("shell").resolve(script)));
+      scripts.add(Files.readString(CaseFiles.groupDirectory("shell").resolve(script)));
     }
     mutator = new TextMutator(scripts, TOKENS);
   }
 
   /** Evaluates the mutated script generated from a fuzz input. */
   void evaluate(byte[] bytes) {
-    HostileScriptsTest.follow(script(bytes));
+    HostileScriptsTest.runAndCheckBounds(generateScript(bytes));
   }
 
   /** Writes the script generated from a fuzz input. */
   void write(byte[] bytes, Path directory) throws IOException {
     Files.createDirectories(directory);
-    Files.writeString(directory.resolve("script.sh"), script(bytes));
+    Files.writeString(directory.resolve("script.sh"), generateScript(bytes));
   }
 
-  private String script(byte[] bytes) {
+  private String generateScript(byte[] bytes) {
     Choices choices = new Choices(bytes);
-    return mutator.mutated(choices.of(scripts), choices);
+    return mutator.mutate(choices.of(scripts), choices);
   }
 }

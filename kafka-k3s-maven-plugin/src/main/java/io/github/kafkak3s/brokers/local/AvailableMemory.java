@@ -32,19 +32,19 @@ final class AvailableMemory {
    * @param help a sentence that suggests a fix
    */
   void requireAvailable(long needed, String sum, String help) throws LocalException {
-    if (available() < needed) {
+    if (availableMib() < needed) {
       throw new LocalException("The cluster needs about " + needed + " MiB of memory (" + sum
-          + "), and this machine has " + available() + " MiB left. " + help);
+          + "), and this machine has " + availableMib() + " MiB left. " + help);
     }
   }
 
   /** Returns the available memory in MiB. */
-  long available() {
-    long available = number(proc.resolve("meminfo"), "MemAvailable:", UNLIMITED) / 1024;
+  long availableMib() {
+    long available = readNumber(proc.resolve("meminfo"), "MemAvailable:", UNLIMITED) / 1024;
     available = Math.min(available, freeInCgroup(groups));
     available = Math.min(available, freeInCgroup(groups.resolve("memory")));
     // Check each cgroup of this process, from the innermost up to the root.
-    for (String line : lines(proc.resolve("self").resolve("cgroup"))) {
+    for (String line : readLines(proc.resolve("self").resolve("cgroup"))) {
       String[] parts = line.split(":", 3);
       if (parts.length == 3 && (parts[1].isEmpty() || parts[1].contains("memory"))) {
         Path root = parts[1].isEmpty() ? groups : groups.resolve("memory");
@@ -62,26 +62,26 @@ final class AvailableMemory {
   private static long freeInCgroup(Path group) {
     boolean isSecond = Files.isReadable(group.resolve("memory.max"));
     long limit =
-        number(group.resolve(isSecond ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED);
+        readNumber(group.resolve(isSecond ? "memory.max" : "memory.limit_in_bytes"), "", UNLIMITED);
     long used =
-        number(group.resolve(isSecond ? "memory.current" : "memory.usage_in_bytes"), "", -1);
-    long files = number(
+        readNumber(group.resolve(isSecond ? "memory.current" : "memory.usage_in_bytes"), "", -1);
+    long files = readNumber(
         group.resolve("memory.stat"), isSecond ? "inactive_file " : "total_inactive_file ", 0);
     return limit == UNLIMITED || used < 0 ? UNLIMITED : Math.max(0, limit - used + files) / MIB;
   }
 
   /** Parses the number in the first line with the given prefix, or returns {@code otherwise}. */
-  private static long number(Path file, String start, long otherwise) {
-    return lines(file).stream()
+  private static long readNumber(Path file, String start, long otherwise) {
+    return readLines(file).stream()
         .filter(line -> line.startsWith(start))
         .map(line -> line.substring(start.length()).replace("kB", "").strip())
-        .filter(text -> text.length() <= 18 && !text.isEmpty() && Digits.only(text))
+        .filter(text -> text.length() <= 18 && !text.isEmpty() && Digits.containsOnlyDigits(text))
         .map(Long::parseLong)
         .findFirst()
         .orElse(otherwise);
   }
 
-  private static List<String> lines(Path file) {
+  private static List<String> readLines(Path file) {
     try {
       return Files.isReadable(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException e) {

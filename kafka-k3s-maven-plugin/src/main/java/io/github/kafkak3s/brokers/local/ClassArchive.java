@@ -60,7 +60,7 @@ final class ClassArchive {
     this.directory =
         jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
     this.key = key(jars.classPath());
-    this.archive = directory.flatMap(this::find);
+    this.archive = directory.flatMap(this::findValidArchive);
     this.recorded = scratch.resolve("classes" + SUFFIX);
     this.isRecording =
         new AtomicBoolean(directory.isEmpty() || archive.isPresent() || !isToBeRecorded);
@@ -89,12 +89,12 @@ final class ClassArchive {
   }
 
   /** Finds an archive with a valid checksum. The JVM crashes on a truncated or corrupt archive. */
-  private Optional<Path> find(Path place) {
-    for (Path each : files(place, SUFFIX)) {
+  private Optional<Path> findValidArchive(Path place) {
+    for (Path each : listFilesByLastUse(place, SUFFIX)) {
       String name = each.getFileName().toString();
       if (name.startsWith(key + "-")) {
         try {
-          if (name.equals(name(sum(each)))) {
+          if (name.equals(archiveFileName(checksumOf(each)))) {
             Files.setLastModifiedTime(each, FileTime.from(Instant.now()));
             return Optional.of(each);
           }
@@ -108,11 +108,11 @@ final class ClassArchive {
     return Optional.empty();
   }
 
-  private String name(long sum) {
+  private String archiveFileName(long sum) {
     return key + "-" + HexFormat.of().toHexDigits((int) sum) + SUFFIX;
   }
 
-  private static long sum(Path file) throws IOException {
+  private static long checksumOf(Path file) throws IOException {
     CRC32C sum = new CRC32C();
     try (InputStream in = new CheckedInputStream(Files.newInputStream(file), sum)) {
       in.transferTo(OutputStream.nullOutputStream());
@@ -121,7 +121,7 @@ final class ClassArchive {
   }
 
   /** Lists the files with the given suffix, most recently used first. */
-  private static List<Path> files(Path place, String suffix) {
+  private static List<Path> listFilesByLastUse(Path place, String suffix) {
     try (Stream<Path> files = Files.list(place)) {
       return files
           .filter(each -> each.toString().endsWith(suffix))
@@ -149,7 +149,7 @@ final class ClassArchive {
   }
 
   /** Returns the JVM options that load the archive, or an empty list if no archive exists. */
-  List<String> options() {
+  List<String> jvmOptionsForLoading() {
     return archive
         .map(file -> List.of("-XX:SharedArchiveFile=" + file, DISABLE_CDS_LOGGING))
         .orElse(List.of());
@@ -159,7 +159,7 @@ final class ClassArchive {
    * Returns the JVM options that write the archive on a clean exit. Only the first caller gets
    * them, and only if no archive exists yet; other callers get an empty list.
    */
-  List<String> recording() {
+  List<String> jvmOptionsForRecording() {
     return isRecording.compareAndSet(false, true)
         ? List.of("-XX:ArchiveClassesAtExit=" + recorded, DISABLE_CDS_LOGGING)
         : List.of();
@@ -171,7 +171,7 @@ final class ClassArchive {
   }
 
   /** Saves the archive written by a cleanly stopped JVM, so that later runs can use it. */
-  void keep() {
+  void saveRecordedArchive() {
     if (directory.isEmpty() || !Files.isRegularFile(recorded)) {
       return;
     }
@@ -183,7 +183,10 @@ final class ClassArchive {
       try (OutputStream out = new CheckedOutputStream(Files.newOutputStream(unfinished), sum)) {
         Files.copy(recorded, out);
       }
-      Files.move(unfinished, place.resolve(name(sum.getValue())), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(
+          unfinished,
+          place.resolve(archiveFileName(sum.getValue())),
+          StandardCopyOption.ATOMIC_MOVE);
       Files.delete(recorded);
       deleteOldArchives(place);
     } catch (IOException e) {
@@ -193,9 +196,9 @@ final class ClassArchive {
 
   /** Deletes all but the most recently used archives, and any abandoned temporary files. */
   private static void deleteOldArchives(Path place) {
-    files(place, SUFFIX).stream().skip(MAX_ARCHIVES).forEach(ClassArchive::delete);
+    listFilesByLastUse(place, SUFFIX).stream().skip(MAX_ARCHIVES).forEach(ClassArchive::delete);
     Instant since = Instant.now().minus(ABANDONED_AFTER);
-    files(place, UNFINISHED).stream()
+    listFilesByLastUse(place, UNFINISHED).stream()
         .filter(each -> lastUsed(each).isBefore(since))
         .forEach(ClassArchive::delete);
   }

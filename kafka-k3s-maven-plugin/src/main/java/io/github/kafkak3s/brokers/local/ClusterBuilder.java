@@ -49,11 +49,12 @@ record ClusterBuilder(
 
   /** Returns the Kafka nodes to run locally, after validating their pod names. */
   static List<KafkaNode> nodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
-    List<KafkaNode> nodes = settings.fold() ? List.of(SingleNode.node(cluster)) : cluster.nodes();
+    List<KafkaNode> nodes =
+        settings.fold() ? List.of(SingleNode.firstBroker(cluster)) : cluster.nodes();
     Set<String> names = new HashSet<>();
     for (KafkaNode node : nodes) {
       K8sObject object = node.workload().object();
-      Optional<String> fault = Names.dnsSubdomain(object.name());
+      Optional<String> fault = Names.checkDnsSubdomain(object.name());
       if (fault.isPresent()) {
         // The name becomes a directory name, so an invalid name could escape the run directory.
         throw new LocalException(
@@ -70,7 +71,8 @@ record ClusterBuilder(
   }
 
   /** Describes each part of the bundle that is not run locally. */
-  static List<String> leftOut(ManifestModel bundle, KafkaCluster cluster, List<KafkaNode> nodes) {
+  static List<String> describeSkippedParts(
+      ManifestModel bundle, KafkaCluster cluster, List<KafkaNode> nodes) {
     List<String> sentences = new ArrayList<>();
     List<String> others = cluster.nodes().stream()
         .filter(node -> !nodes.contains(node))
@@ -127,7 +129,7 @@ record ClusterBuilder(
     } else {
       NewQuorum.apply(servers);
     }
-    network.join(servers);
+    network.rewriteAddresses(servers);
     if (settings.hasOwnAddresses()) {
       shrinkInternalTopics(servers);
       for (KafkaNode node : nodes) {
@@ -143,13 +145,15 @@ record ClusterBuilder(
     List<PodPlan> plans = new ArrayList<>();
     for (PodBuilder builder : builders) {
       KafkaNode node = builder.server().node();
-      Path hosts = Files.write(builder.directory().resolve("hosts"), hosts(node));
-      builder.secure(names(node), new LinkedHashSet<>(List.of(network.address(node), LOCALHOST)));
+      Path hosts = Files.write(builder.directory().resolve("hosts"), hostsFileLines(node));
+      builder.writeTestCredentials(
+          hostNamesOf(node), new LinkedHashSet<>(List.of(network.address(node), LOCALHOST)));
       try {
         plans.add(builder.build(java, hosts, logging, network));
       } catch (InvalidPathException e) {
         throw new LocalException(node.start().place() + ": pod " + node.podName() + " names \""
-            + Texts.visible(e.getInput()) + "\", which is not a valid path on this machine ("
+            + Texts.escapeInvisible(e.getInput())
+            + "\", which is not a valid path on this machine ("
             + e.getReason() + "). Use a different path.");
       }
     }
@@ -172,7 +176,7 @@ record ClusterBuilder(
     for (ServerFile broker : brokers) {
       for (String option : INTERNAL_PARTITION_SETTINGS) {
         long count = broker.node().effective().number(option).orElse(0L);
-        boolean isIgnored = broker.node().effective().explicit(option).isPresent();
+        boolean isIgnored = broker.node().effective().findExplicit(option).isPresent();
         if (!isIgnored && count > brokers.size()) {
           broker.replace(
               option,
@@ -183,18 +187,18 @@ record ClusterBuilder(
     }
   }
 
-  private List<String> hosts(KafkaNode node) {
-    List<String> lines = new ArrayList<>(network.hosts(node));
-    lines.addAll(network.hosts());
+  private List<String> hostsFileLines(KafkaNode node) {
+    List<String> lines = new ArrayList<>(network.hostsFileLines(node));
+    lines.addAll(network.hostsFileLines());
     return lines;
   }
 
   /**
    * Returns the host names that resolve to a pod, including {@code localhost} for local clients.
    */
-  private Set<String> names(KafkaNode node) {
+  private Set<String> hostNamesOf(KafkaNode node) {
     Set<String> names = new LinkedHashSet<>();
-    for (String line : hosts(node)) {
+    for (String line : hostsFileLines(node)) {
       List<String> words = List.of(line.split(" "));
       if (words.get(0).equals(network.address(node)) || words.contains("localhost")) {
         names.addAll(words.subList(1, words.size()));
@@ -224,12 +228,12 @@ record ClusterBuilder(
         + brokers * BROKER_OVERHEAD_MIB
         + controllers * CONTROLLER_OVERHEAD_MIB
         + CLIENT_MEMORY_MIB;
-    String sum = (brokers > 0 ? NumberFormat.counted(brokers, "broker") + ", " : "")
-        + (controllers > 0 ? NumberFormat.counted(controllers, "controller") + ", " : "")
+    String sum = (brokers > 0 ? NumberFormat.countWithNoun(brokers, "broker") + ", " : "")
+        + (controllers > 0 ? NumberFormat.countWithNoun(controllers, "controller") + ", " : "")
         + "a client";
     AvailableMemory memory = new AvailableMemory(Path.of("/"));
     memory.requireAvailable(needed, sum, settings.memoryHelp());
-    if (memory.available() < needed + ARCHIVE_OVERHEAD_MIB) {
+    if (memory.availableMib() < needed + ARCHIVE_OVERHEAD_MIB) {
       archive.disableRecording();
     }
   }

@@ -17,12 +17,13 @@ record DefaultLogging(Path file, boolean log4j2) {
   /** Writes the default logging configuration for a Kafka release into a directory. */
   static DefaultLogging of(KafkaRelease release, Path directory) throws IOException {
     String name = release.has(Threshold.LOG4J2) ? "log4j2.properties" : "log4j.properties";
-    Path file = Files.write(directory.resolve(name), Resources.bytes(DefaultLogging.class, name));
+    Path file =
+        Files.write(directory.resolve(name), Resources.readBytes(DefaultLogging.class, name));
     return new DefaultLogging(file, release.has(Threshold.LOG4J2));
   }
 
   /** Returns the JVM option that selects this configuration file. */
-  String option() {
+  String jvmOption() {
     return log4j2 ? "-Dlog4j2.configurationFile=" + file : "-Dlog4j.configuration=" + file.toUri();
   }
 }

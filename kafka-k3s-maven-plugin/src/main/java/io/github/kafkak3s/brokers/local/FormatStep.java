@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
  * @param guard the message to log if the pod's format script forbids formatting an empty disk
  * @param program the command line of the program that waits until formatting an empty disk is safe;
- * empty if the format script does not use that program
+ *     empty if the format script does not use that program
  * @param reads the input files that determine how the command treats a formatted disk
  */
 record FormatStep(
@@ -63,7 +63,7 @@ record FormatStep(
       if (!program.isEmpty()
           && !isForming
           && disks.stream().noneMatch(disk -> Files.isDirectory(disk.resolve(METADATA)))) {
-        Optional<String> refusal = await(children, directory, log);
+        Optional<String> refusal = runEmptyDiskCheck(children, directory, log);
         if (refusal.isPresent()) {
           return refusal;
         }
@@ -78,7 +78,7 @@ record FormatStep(
       } finally {
         process.destroyForcibly();
       }
-      String said = LogText.from(log, before);
+      String said = LogText.readFromOffset(log, before);
       boolean isFine =
           process.exitValue() == 0 || isOnlyForEmptyDisks && said.contains(ALREADY_FORMATTED);
       return isFine ? Optional.empty() : Optional.of(LogText.withoutFrames(said));
@@ -88,7 +88,7 @@ record FormatStep(
   }
 
   /** Runs the empty-disk check and returns its output if it fails or times out. */
-  private Optional<String> await(ChildProcesses children, Path directory, Path log)
+  private Optional<String> runEmptyDiskCheck(ChildProcesses children, Path directory, Path log)
       throws LocalException, InterruptedException, IOException {
     long before = Files.exists(log) ? Files.size(log) : 0;
     Process process = children.launch(program, directory, environment, log);
@@ -96,7 +96,7 @@ record FormatStep(
       boolean isDone = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       return isDone && process.exitValue() == 0
           ? Optional.empty()
-          : Optional.of(LogText.withoutFrames(LogText.from(log, before)));
+          : Optional.of(LogText.withoutFrames(LogText.readFromOffset(log, before)));
     } finally {
       process.destroyForcibly();
     }

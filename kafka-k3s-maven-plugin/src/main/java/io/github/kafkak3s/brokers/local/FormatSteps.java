@@ -49,24 +49,24 @@ record FormatSteps(
     List<String> arguments = new ArrayList<>(List.of("format"));
     arguments.addAll(words);
     return new FormatStep(
-        java.line(HEAP, hosts, TOOL, arguments),
+        java.buildCommandLine(HEAP, hosts, TOOL, arguments),
         environment,
         !isForgiving,
-        isByImage ? Optional.empty() : guard(node),
-        program(node, file),
+        isByImage ? Optional.empty() : formatRefusalMessage(node),
+        emptyDiskCheckCommand(node, file),
         List.of(file));
   }
 
   /**
    * Returns the command line of the empty-disk check that generated bundles run, or an empty list.
    */
-  private List<String> program(KafkaNode node, Path file) {
+  private List<String> emptyDiskCheckCommand(KafkaNode node, Path file) {
     // The empty-disk check can only tell the controllers apart if each controller has its own
     // address.
     boolean canAsk = settings.hasOwnAddresses() && !settings.fold();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS
-        ? java.line(HEAP, hosts, PROGRAM, List.of(file.toString(), policy))
+        ? java.buildCommandLine(HEAP, hosts, PROGRAM, List.of(file.toString(), policy))
         : List.of();
   }
 
@@ -112,7 +112,7 @@ record FormatSteps(
         case "--standalone", "-s", "--no-initial-controllers", "-N" -> {
           // Drop these dynamic quorum flags if the local cluster uses a static quorum, because they
           // are not valid with it.
-          if (!settings.fold() && !DynamicQuorum.has(node)) {
+          if (!settings.fold() && !DynamicQuorum.isUsedBy(node)) {
             words.add(word);
           }
         }
@@ -139,11 +139,11 @@ record FormatSteps(
   }
 
   /** Returns the message to log if the pod's script forbids formatting an empty controller disk. */
-  private static Optional<String> guard(KafkaNode node) {
+  private static Optional<String> formatRefusalMessage(KafkaNode node) {
     FormatCommand format = node.format();
     boolean isShut = format.guard() == FormatCommand.Guard.POLICY;
     boolean isAllowed = node.files().stream()
-        .flatMap(file -> file.text().text().known().stream())
+        .flatMap(file -> file.text().text().valueIfKnown().stream())
         .flatMap(String::lines)
         .anyMatch(("reformat=" + node.podName())::equals);
     return isShut && !isAllowed && node.isController()

@@ -29,13 +29,13 @@ final class HostsFile {
     this.bundle = bundle;
     this.cluster = cluster;
     this.namespace = cluster.namespace().isEmpty()
-        ? new UnsetNamespace(bundle.set().texts().values()).assumed()
+        ? new UnsetNamespace(bundle.set().texts().values()).assumedNamespace()
         : cluster.namespace();
     this.domain = bundle.dns().domain();
   }
 
   /** Returns the lines shared by all pods and clients; {@code address} maps a pod to its IP. */
-  List<String> lines(List<KafkaNode> nodes, Function<KafkaNode, String> address) {
+  List<String> sharedLines(List<KafkaNode> nodes, Function<KafkaNode, String> address) {
     Set<String> lines = new LinkedHashSet<>();
     for (Service service : bundle.services()) {
       for (KafkaNode node : nodes) {
@@ -43,9 +43,9 @@ final class HostsFile {
             || Readiness.deadlockedService(node, bundle.dns()).equals(Optional.of(service))) {
           continue;
         }
-        lines.add(address.apply(node) + " " + names(service.name()));
+        lines.add(address.apply(node) + " " + dnsNamesOf(service.name()));
         if (service.isHeadless() && node.workload().subdomain().equals(service.name())) {
-          lines.add(address.apply(node) + " " + names(node.podName() + "." + service.name()));
+          lines.add(address.apply(node) + " " + dnsNamesOf(node.podName() + "." + service.name()));
         }
       }
     }
@@ -53,7 +53,7 @@ final class HostsFile {
   }
 
   /** Returns the {@code /etc/hosts} line that Kubernetes writes for the pod's own host name. */
-  String ownLine(KafkaNode node, String address) {
+  String podHostNameLine(KafkaNode node, String address) {
     String service = node.workload().subdomain();
     String full = service.isEmpty()
         ? ""
@@ -90,7 +90,7 @@ final class HostsFile {
   }
 
   /** Returns the DNS names that resolve within the namespace, fully qualified name first. */
-  private String names(String name) {
+  private String dnsNamesOf(String name) {
     String inNamespace = name + "." + namespace;
     return String.join(
         " ", inNamespace + ".svc." + domain, inNamespace + ".svc", inNamespace, name);

@@ -52,7 +52,8 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
    * @param options JVM options, including the heap size
    * @param hosts the hosts file used for name resolution
    */
-  List<String> line(List<String> options, Path hosts, String mainClass, List<String> arguments) {
+  List<String> buildCommandLine(
+      List<String> options, Path hosts, String mainClass, List<String> arguments) {
     List<String> line = new ArrayList<>();
     line.add(program);
     // Resolve names from this file only, with no DNS fallback. This option comes first because
@@ -63,7 +64,7 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
     // non-ASCII digits.
     line.add("-Duser.language=en");
     line.addAll(LOW_FOOTPRINT_OPTIONS);
-    line.addAll(archive.options());
+    line.addAll(archive.jvmOptionsForLoading());
     line.addAll(options);
     line.add("@" + classPath);
     line.add(ParentWatch.class.getName());

@@ -30,15 +30,15 @@ record JvmOptions(
   List<String> of(LocalSettings settings, Path logs, DefaultLogging logging) throws LocalException {
     rejectTooSmallHeap(settings);
     List<String> options = new ArrayList<>();
-    options.add(heap(settings.heap()));
+    options.add(heapOption(settings.heap()));
     options.add("-Dkafka.logs.dir=" + logs);
-    options.add(logging(logging));
+    options.add(loggingOption(logging));
     List<String> agents = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (String variable : List.of("KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_OPTS")) {
       for (String word : splitVariable(variable)) {
         if (isSafeSystemProperty(word)) {
-          options.add(paths.relocated(word));
+          options.add(paths.replaceMountedPaths(word));
         } else if (word.startsWith("-javaagent:") || word.startsWith("-agent")) {
           if (!InSyncProbe.isAgent(word)) {
             agents.add(word);
@@ -48,29 +48,30 @@ record JvmOptions(
         }
       }
     }
-    noteDropped("JVM agents", agents, "their files are in the image");
-    noteDropped("garbage collection log", splitVariable("KAFKA_GC_LOG_OPTS"), "it is not needed");
+    recordDroppedOptions("JVM agents", agents, "their files are in the image");
+    recordDroppedOptions(
+        "garbage collection log", splitVariable("KAFKA_GC_LOG_OPTS"), "it is not needed");
     String small = String.join(" ", JavaCommand.LOW_FOOTPRINT_OPTIONS);
-    note("JVM options", others, small, "for a fast start and little memory");
+    recordChange("JVM options", others, small, "for a fast start and little memory");
     return options;
   }
 
   /** Returns the {@code -Xmx} value of the given options, in MiB. */
   static int heapOf(List<String> options) {
     return options.stream()
-        .map(JvmOptions::mebibytes)
+        .map(JvmOptions::parseMaxHeapMib)
         .flatMap(Optional::stream)
         .findFirst()
         .orElse(BROKER);
   }
 
-  private void note(String what, List<String> from, String to, String why) {
+  private void recordChange(String what, List<String> from, String to, String why) {
     replacements.add(node.podName(), what, String.join(" ", from), to, why);
   }
 
-  private void noteDropped(String what, List<String> from, String why) {
+  private void recordDroppedOptions(String what, List<String> from, String why) {
     if (!from.isEmpty()) {
-      note(what, from, "none", why);
+      recordChange(what, from, "none", why);
     }
   }
 
@@ -92,21 +93,21 @@ record JvmOptions(
    * Returns the {@code -Xmx} option. If the bundle's heap is below the local default, it is kept,
    * so the run shows whether Kafka can start with it.
    */
-  private String heap(Optional<String> asked) {
+  private String heapOption(Optional<String> asked) {
     List<String> written = splitVariable("KAFKA_HEAP_OPTS");
     Optional<String> own =
-        written.stream().filter(word -> mebibytes(word).isPresent()).findFirst();
+        written.stream().filter(word -> parseMaxHeapMib(word).isPresent()).findFirst();
     if (asked.isEmpty() && own.isPresent() && heapOf(written) <= defaultHeapMib()) {
       return own.get();
     }
     String heap = "-Xmx" + asked.orElseGet(() -> defaultHeapMib() + "m");
     String who = node.isBroker() ? "brokers" : "controllers";
-    note("heap", written, heap, "so that the " + who + " fit this machine");
+    recordChange("heap", written, heap, "so that the " + who + " fit this machine");
     return heap;
   }
 
   private void rejectTooSmallHeap(LocalSettings settings) throws LocalException {
-    Optional<Integer> asked = settings.heap().flatMap(heap -> mebibytes("-Xmx" + heap));
+    Optional<Integer> asked = settings.heap().flatMap(heap -> parseMaxHeapMib("-Xmx" + heap));
     if (asked.isPresent() && node.isBroker() && asked.get() <= logCleanerMib()) {
       throw new LocalException(settings.heapParameter() + ": \""
           + settings.heap().get()
@@ -122,11 +123,12 @@ record JvmOptions(
 
   /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
   private int logCleanerMib() {
-    long buffer = node.effective().assumed().number("log.cleaner.dedupe.buffer.size");
+    long buffer =
+        node.effective().toBrokerConfigWithDefaults().longValue("log.cleaner.dedupe.buffer.size");
     return (int) Math.min(buffer / MIB, 1 << 20);
   }
 
-  private static Optional<Integer> mebibytes(String word) {
+  private static Optional<Integer> parseMaxHeapMib(String word) {
     Matcher matcher = MAX_HEAP.matcher(word);
     if (!matcher.matches()) {
       return Optional.empty();
@@ -141,22 +143,22 @@ record JvmOptions(
   /**
    * Returns the JVM option that selects the bundle's logging configuration, or else the default.
    */
-  private String logging(DefaultLogging otherwise) {
+  private String loggingOption(DefaultLogging otherwise) {
     List<String> written = splitVariable("KAFKA_LOG4J_OPTS");
     for (String word : written) {
       int equals = word.indexOf('=');
       boolean isConfiguration = word.startsWith("-Dlog4j") && equals > 0;
       String path = word.substring(equals + 1).replaceFirst("^file:/*", "/");
       if (isConfiguration && node.files().stream().map(ConfigFile::path).anyMatch(path::equals)) {
-        Path file = paths.local(path);
+        Path file = paths.toLocalPath(path);
         return word.substring(0, equals + 1) + (word.startsWith("-Dlog4j2") ? file : file.toUri());
       }
     }
-    note(
+    recordChange(
         "logging",
         written,
         "INFO to standard output",
         "the manifests have no logging configuration");
-    return otherwise.option();
+    return otherwise.jvmOption();
   }
 }

@@ -59,13 +59,13 @@ public final class LocalCluster implements AutoCloseable {
     this.pods = builder.build(java).stream()
         .map(plan -> new LocalPod(plan, children, java.archive()))
         .toList();
-    this.hosts = Files.write(directory.path().resolve("hosts"), network.hosts());
+    this.hosts = Files.write(directory.path().resolve("hosts"), network.hostsFileLines());
     this.replacements = builder.replacements();
     this.leftOut = Stream.of(
             notRun,
             network.unsimulatedPorts(),
             network.unreachableListeners(),
-            credentials.leftOut())
+            credentials.describeUnsupportedMechanisms())
         .flatMap(List::stream)
         .toList();
     Runtime.getRuntime().addShutdownHook(shutdownHook);
@@ -95,7 +95,7 @@ public final class LocalCluster implements AutoCloseable {
           jars, settings, directory.path(), nodes, network, credentials, changes);
       // Only a rehearsal stops pods gracefully, which is required to write the CDS archive.
       JavaCommand java = JavaCommand.of(jars, directory.path(), settings.hasOwnAddresses());
-      List<String> notRun = ClusterBuilder.leftOut(bundle, cluster, nodes);
+      List<String> notRun = ClusterBuilder.describeSkippedParts(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
       undo.clear();
       return local;
@@ -124,7 +124,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Sets an action to run in {@link #close}, unless this run no longer owns the directory. */
-  public synchronized void atClose(Runnable last) {
+  public synchronized void setCloseAction(Runnable last) {
     this.closeAction = last;
   }
 
@@ -149,7 +149,9 @@ public final class LocalCluster implements AutoCloseable {
   public Process startChild(String mainClass, String heap, List<String> arguments, Path log)
       throws LocalException {
     return children.launch(
-        java.line(List.of("-Xmx" + heap), hosts, mainClass, arguments), directory.path(), log);
+        java.buildCommandLine(List.of("-Xmx" + heap), hosts, mainClass, arguments),
+        directory.path(),
+        log);
   }
 
   /**
@@ -198,7 +200,9 @@ public final class LocalCluster implements AutoCloseable {
         .findFirst()
         .or(() -> reached.stream().findFirst())
         .orElseThrow(() -> new LocalException("No client on this machine can connect to a broker"
-            + Stream.concat(network.unreachableListeners().stream(), credentials.leftOut().stream())
+            + Stream.concat(
+                    network.unreachableListeners().stream(),
+                    credentials.describeUnsupportedMechanisms().stream())
                 .map(each -> "; " + each)
                 .collect(Collectors.joining())
             + ". Add a listener that is advertised by the name of the pod or its Service."));
@@ -219,7 +223,7 @@ public final class LocalCluster implements AutoCloseable {
         .findFirst()
         .orElseThrow(() -> new LocalException(
             "No broker has a listener where users authenticate by " + login + "."));
-    users = Optional.of(credentials.users(names, listener, servers.get(listener)));
+    users = Optional.of(credentials.writeUserConfigs(names, listener, servers.get(listener)));
     return login.startsWith("scram-")
         ? List.of(credentials.passwords(names).toString(), servers.get(listener))
         : List.of();

@@ -41,7 +41,7 @@ public final class LocalPod implements PodHandle {
   private boolean wasFormatted;
   private boolean isRecording;
 
-  /** The result of {@link #formatState} after the last successful format step. */
+  /** The result of {@link #readFormatInputs} after the last successful format step. */
   private List<String> formatted = List.of();
 
   /** The log offset at which the output of the most recent process begins. */
@@ -86,7 +86,7 @@ public final class LocalPod implements PodHandle {
 
   /** Returns the command line. The first broker also gets the option to write the CDS archive. */
   private List<String> command() {
-    List<String> recording = plan.isBroker() ? archive.recording() : List.of();
+    List<String> recording = plan.isBroker() ? archive.jvmOptionsForRecording() : List.of();
     isRecording = !recording.isEmpty();
     List<String> command = new ArrayList<>(plan.command());
     command.addAll(1, recording);
@@ -96,20 +96,20 @@ public final class LocalPod implements PodHandle {
   /** Saves the CDS archive only after SIGTERM, since a killed process may leave it incomplete. */
   private void saveClassArchive() {
     if (isRecording && exitCode().filter(code -> code == TERMINATED).isPresent()) {
-      archive.keep();
+      archive.saveRecordedArchive();
     }
     isRecording = false;
   }
 
   private Optional<String> format() throws LocalException, InterruptedException {
-    if (wasFormatted && !formatted.isEmpty() && formatted.equals(formatState())) {
+    if (wasFormatted && !formatted.isEmpty() && formatted.equals(readFormatInputs())) {
       return Optional.empty();
     }
     Optional<String> refusal =
         plan.format().run(children, plan.directory(), plan.disks(), log(), !wasFormatted);
     if (refusal.isEmpty()) {
       wasFormatted = true;
-      formatted = formatState();
+      formatted = readFormatInputs();
     }
     return refusal;
   }
@@ -119,7 +119,7 @@ public final class LocalPod implements PodHandle {
    * {@code meta.properties}, or an empty list if a file is missing. The format step is skipped
    * while these are unchanged.
    */
-  private List<String> formatState() {
+  private List<String> readFormatInputs() {
     List<String> texts = new ArrayList<>();
     try {
       for (Path file : plan.format().reads()) {
@@ -156,7 +156,7 @@ public final class LocalPod implements PodHandle {
   /** Returns the readiness probe's failure message, or empty if the probe passes. */
   private Optional<String> readinessFailure() {
     return plan.readiness()
-        .map(file -> LogText.last(file, PROBE_BYTES).strip())
+        .map(file -> LogText.readTail(file, PROBE_BYTES).strip())
         .filter(text -> !text.equals(InSyncProbe.READY));
   }
 
@@ -261,19 +261,20 @@ public final class LocalPod implements PodHandle {
 
   @Override
   public List<String> lastErrors() {
-    List<String> errors = lastOf(Stream.concat(
+    List<String> errors = lastNonBlankLines(Stream.concat(
         readinessFailure().stream(),
-        LogText.errors(JsonLog.toText(LogText.last(log(), TAIL))).stream()));
+        LogText.extractErrors(JsonLog.toText(LogText.readTail(log(), TAIL))).stream()));
     boolean hasFailed = exitCode().filter(code -> code > 0 && code < SIGNALLED).isPresent();
     if (!errors.isEmpty() || !hasFailed) {
       return errors;
     }
     long length = Math.min(TAIL, log().toFile().length() - outputOffset);
-    return lastOf(
-        LogText.withoutFrames(LogText.last(log(), (int) Math.max(0, length))).lines());
+    return lastNonBlankLines(
+        LogText.withoutFrames(LogText.readTail(log(), (int) Math.max(0, length)))
+            .lines());
   }
 
-  private static List<String> lastOf(Stream<String> lines) {
+  private static List<String> lastNonBlankLines(Stream<String> lines) {
     List<String> all = lines.map(String::strip).filter(line -> !line.isEmpty()).toList();
     return all.subList(Math.max(0, all.size() - MAX_ERRORS), all.size());
   }

@@ -30,9 +30,11 @@ public final class LogText {
    *
    * @param most the maximum length in bytes
    */
-  public static String last(Path log, int most) {
+  public static String readTail(Path log, int most) {
     try {
-      return Files.isRegularFile(log) ? from(log, Math.max(0, Files.size(log) - most)) : "";
+      return Files.isRegularFile(log)
+          ? readFromOffset(log, Math.max(0, Files.size(log) - most))
+          : "";
     } catch (IOException e) {
       return "";
     }
@@ -47,7 +49,7 @@ public final class LogText {
   }
 
   /** Returns the errors in a log, each joined with its exceptions on a single line. */
-  static List<String> errors(String log) {
+  static List<String> extractErrors(String log) {
     List<String> errors = new ArrayList<>();
     boolean isOfError = false;
     for (String line : withoutFrames(log).split("\\R")) {
@@ -65,7 +67,7 @@ public final class LogText {
   }
 
   /** Reads up to 1 MiB of a log, starting at the given offset. */
-  static String from(Path log, long offset) throws IOException {
+  static String readFromOffset(Path log, long offset) throws IOException {
     try (RandomAccessFile in = new RandomAccessFile(log.toFile(), "r")) {
       byte[] bytes = new byte[(int) Math.min(MAX_BYTES, in.length() - offset)];
       in.seek(offset);

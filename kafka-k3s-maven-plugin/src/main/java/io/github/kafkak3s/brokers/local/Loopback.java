@@ -45,11 +45,11 @@ final class Loopback implements AutoCloseable {
     }
     int start = (int) (ProcessHandle.current().pid() % BLOCKS);
     if (!isFree(prefix(start) + FIRST_POD, 0)) {
-      return fixed(pods);
+      return claimFixedAddresses(pods);
     }
     for (int i = 0; i < BLOCKS; i++) {
       String prefix = prefix((start + i) % BLOCKS);
-      Optional<ServerSocket> socket = bound(prefix + FIRST_POD, CLAIM_PORT);
+      Optional<ServerSocket> socket = tryBind(prefix + FIRST_POD, CLAIM_PORT);
       if (socket.isPresent()) {
         return new Loopback(prefix, true, socket.get());
       }
@@ -58,7 +58,7 @@ final class Loopback implements AutoCloseable {
         + "; stop what listens there.");
   }
 
-  private static Loopback fixed(int pods) throws LocalException {
+  private static Loopback claimFixedAddresses(int pods) throws LocalException {
     String prefix = "127.0.0.";
     StringBuilder commands = new StringBuilder();
     for (int pod = 0; pod < pods; pod++) {
@@ -71,7 +71,7 @@ final class Loopback implements AutoCloseable {
       throw new LocalException("Each pod needs its own loopback address, and this machine does"
           + " not have all of them. Add them until the next reboot (on macOS):" + commands);
     }
-    ServerSocket socket = bound(prefix + FIRST_POD, CLAIM_PORT)
+    ServerSocket socket = tryBind(prefix + FIRST_POD, CLAIM_PORT)
         .orElseThrow(() -> new LocalException("The loopback addresses from " + prefix + FIRST_POD
             + " are used by another run on this machine (port " + CLAIM_PORT
             + " is taken); wait until it has ended."));
@@ -84,7 +84,7 @@ final class Loopback implements AutoCloseable {
   }
 
   /** Opens a listening socket, or returns empty if the bind fails. */
-  static Optional<ServerSocket> bound(String address, int port) {
+  static Optional<ServerSocket> tryBind(String address, int port) {
     try {
       return Optional.of(new ServerSocket(port, 1, InetAddress.getByName(address)));
     } catch (IOException e) {
@@ -94,7 +94,7 @@ final class Loopback implements AutoCloseable {
 
   /** Returns whether a port can be bound. With port 0, this tests whether the address exists. */
   static boolean isFree(String address, int port) {
-    Optional<ServerSocket> socket = bound(address, port);
+    Optional<ServerSocket> socket = tryBind(address, port);
     socket.ifPresent(Loopback::close);
     return socket.isPresent();
   }
@@ -108,7 +108,7 @@ final class Loopback implements AutoCloseable {
   }
 
   /** Returns the address of the n-th pod, counted from 0. */
-  String pod(int number) {
+  String podAddress(int number) {
     return prefix + (FIRST_POD + number);
   }
 
@@ -116,7 +116,7 @@ final class Loopback implements AutoCloseable {
    * Returns the address that {@code localhost} resolves to in the n-th pod. Other pods do not know
    * this address. If no full block is available, the pod's own address is used.
    */
-  String localhost(int number) {
+  String localhostAddress(int number) {
     return prefix + (FIRST_POD + number + (isBlock ? MAX_PODS : 0));
   }
 

@@ -41,12 +41,13 @@ final class LoopbackNetwork implements Network {
 
   @Override
   public String address(KafkaNode node) {
-    return loopback.pod(numbers.get(node));
+    return loopback.podAddress(numbers.get(node));
   }
 
   @Override
-  public List<String> hosts() {
-    List<String> lines = new ArrayList<>(names.lines(List.copyOf(numbers.keySet()), this::address));
+  public List<String> hostsFileLines() {
+    List<String> lines =
+        new ArrayList<>(names.sharedLines(List.copyOf(numbers.keySet()), this::address));
     externalHosts.forEach((host, nodes) -> {
       if (nodes.size() == 1) {
         lines.add(address(nodes.iterator().next()) + " " + host);
@@ -62,17 +63,17 @@ final class LoopbackNetwork implements Network {
    * address of a name, while Kafka clients try each address in turn.
    */
   @Override
-  public List<String> hosts(KafkaNode node) {
+  public List<String> hostsFileLines(KafkaNode node) {
     List<String> lines = new ArrayList<>();
     if (withPrivateListener.contains(node)) {
-      lines.add(loopback.localhost(numbers.get(node)) + " " + LOCALHOST);
+      lines.add(loopback.localhostAddress(numbers.get(node)) + " " + LOCALHOST);
     }
-    lines.add(names.ownLine(node, address(node)) + " " + LOCALHOST);
+    lines.add(names.podHostNameLine(node, address(node)) + " " + LOCALHOST);
     return lines;
   }
 
   @Override
-  public void join(List<ServerFile> pods) throws LocalException {
+  public void rewriteAddresses(List<ServerFile> pods) throws LocalException {
     for (ServerFile pod : pods) {
       String address = address(pod.node());
       UnaryOperator<String> localhost =
@@ -93,7 +94,7 @@ final class LoopbackNetwork implements Network {
         if (listener.host().equals(address)) {
           requireFreePort(listener);
         }
-        pod.advertised(listener.name())
+        pod.advertisedAddress(listener.name())
             .filter(known -> known.port() == listener.port() && isExternalName(known.host()))
             .ifPresent(known -> externalHosts
                 .computeIfAbsent(known.host(), host -> new LinkedHashSet<>())
@@ -113,7 +114,7 @@ final class LoopbackNetwork implements Network {
   private static void replaceHosts(
       ServerFile pod, String option, String before, UnaryOperator<String> here)
       throws LocalException {
-    Optional<String> list = pod.current(option);
+    Optional<String> list = pod.currentValue(option);
     if (list.isPresent()) {
       pod.replace(option, withHosts(list.get(), before, here), WHY);
     }
@@ -159,14 +160,14 @@ final class LoopbackNetwork implements Network {
    */
   @Override
   public Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException {
-    ListenerAddress known = pod.advertised(listener.name()).orElse(listener);
+    ListenerAddress known = pod.advertisedAddress(listener.name()).orElse(listener);
     String address = address(pod.node());
     String host = known.host().isEmpty() ? address : known.host();
     boolean isSamePort = known.port() == listener.port();
     if (isSamePort && (host.equals(address) || resolvesTo(host, pod.node()))) {
       return Optional.of(host + ":" + known.port());
     }
-    boolean isBetweenBrokers = pod.node().effective().isBetweenBrokers(listener.name());
+    boolean isBetweenBrokers = pod.node().effective().isInterBrokerListener(listener.name());
     if (names.isClusterInternal(host) || isBetweenBrokers && host.equals(LOCALHOST)) {
       return Optional.of(address + ":" + listener.port());
     }
@@ -177,7 +178,7 @@ final class LoopbackNetwork implements Network {
 
   private boolean resolvesTo(String host, KafkaNode node) {
     String address = address(node);
-    return hosts().stream()
+    return hostsFileLines().stream()
         .map(line -> List.of(line.split(" ")))
         .anyMatch(words -> words.get(0).equals(address) && words.contains(host));
   }

@@ -11,13 +11,13 @@ interface Network extends AutoCloseable {
   String address(KafkaNode node);
 
   /** Returns the hosts file lines shared by all pods and clients. */
-  List<String> hosts();
+  List<String> hostsFileLines();
 
   /** Returns the hosts file lines that apply only to the given pod. */
-  List<String> hosts(KafkaNode node);
+  List<String> hostsFileLines(KafkaNode node);
 
   /** Rewrites the address settings of all pods so that they can reach each other locally. */
-  void join(List<ServerFile> pods) throws LocalException;
+  void rewriteAddresses(List<ServerFile> pods) throws LocalException;
 
   /** Returns the advertised address of a pod's listener, or empty if it is unreachable locally. */
   Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException;

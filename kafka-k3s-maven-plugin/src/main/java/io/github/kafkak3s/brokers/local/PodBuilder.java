@@ -55,11 +55,11 @@ final class PodBuilder {
     this.paths = new PodPaths(node.workload(), node.container(), directory);
     this.server = new ServerFile(node, variables, replacements);
     this.credentials = credentials;
-    check();
+    requireRunnablePod();
     removeUnsupportedListeners();
   }
 
-  private void check() throws LocalException {
+  private void requireRunnablePod() throws LocalException {
     if (node.start().by() == KafkaStart.By.UNKNOWN) {
       throw new LocalException(node.start().place() + ": the start command of pod "
           + node.podName() + " is not supported, so the pod cannot run here. Start Kafka by"
@@ -114,25 +114,25 @@ final class PodBuilder {
    * @param names the pod's host names
    * @param addresses the pod's IP addresses
    */
-  void secure(Set<String> names, Set<String> addresses) throws LocalException {
+  void writeTestCredentials(Set<String> names, Set<String> addresses) throws LocalException {
     credentials.write(node, names, addresses, directory.resolve("secrets")).forEach(server::put);
   }
 
   /** Writes the pod's files and returns its launch plan. */
   PodPlan build(JavaCommand java, Path hosts, DefaultLogging logging, Network network)
       throws LocalException, IOException {
-    List<Path> disks = disks();
+    List<Path> disks = relocateLogDirectories();
     relocateOptions();
     for (ConfigFile file : node.files()) {
-      Optional<String> text = file.text().text().known();
+      Optional<String> text = file.text().text().valueIfKnown();
       if (text.isPresent()) {
-        write(paths.local(file.path()), text.get());
+        write(paths.toLocalPath(file.path()), text.get());
       }
     }
     server.reportOverrides();
     String text = server.text();
-    Path file = node.readFile()
-        .map(read -> paths.local(read.path()))
+    Path file = node.propertiesFileInUse()
+        .map(read -> paths.toLocalPath(read.path()))
         .orElse(directory.resolve("server.properties"));
     write(file, text);
     Map<String, String> environment = variables.referencedBy(text);
@@ -140,8 +140,8 @@ final class PodBuilder {
         .of(settings, Files.createDirectories(directory.resolve("logs")), logging);
     FormatStep format =
         new FormatSteps(java, hosts, credentials, settings).of(node, file, environment);
-    noteFormat(format);
-    Optional<Path> readiness = readiness();
+    recordFormatChanges(format);
+    Optional<Path> readiness = readinessFile();
     return new PodPlan(
         node,
         server.isBroker(),
@@ -149,7 +149,7 @@ final class PodBuilder {
         directory,
         disks,
         format,
-        kafka(java, options, hosts, file, readiness),
+        kafkaCommandLine(java, options, hosts, file, readiness),
         environment,
         endpoints(network),
         probedPort(),
@@ -157,7 +157,7 @@ final class PodBuilder {
         JvmOptions.heapOf(options));
   }
 
-  private void noteFormat(FormatStep format) {
+  private void recordFormatChanges(FormatStep format) {
     if (format.runsOnEveryStart()) {
       replacements.add(
           node.podName(),
@@ -176,14 +176,14 @@ final class PodBuilder {
     }
   }
 
-  private List<Path> disks() throws LocalException {
+  private List<Path> relocateLogDirectories() throws LocalException {
     String given = server
         .bundleValue("log.dirs")
         .or(() -> node.effective().withImageDefaults("log.dir").flatMap(NodeOption::value))
         .orElse("/tmp/kafka-logs");
     List<Path> logs = Arrays.stream(given.split(","))
         .filter(path -> !path.isBlank())
-        .map(path -> paths.local(path.strip()))
+        .map(path -> paths.toLocalPath(path.strip()))
         .toList();
     List<String> here = logs.stream().map(Path::toString).toList();
     if (here.stream().anyMatch(path -> path.contains(","))) {
@@ -195,7 +195,7 @@ final class PodBuilder {
     Set<Path> disks = new LinkedHashSet<>(logs);
     Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
-      Path local = paths.local(metadata.get().strip());
+      Path local = paths.toLocalPath(metadata.get().strip());
       disks.add(local);
       server.replace("metadata.log.dir", local.toString(), DISKS);
     }
@@ -207,7 +207,8 @@ final class PodBuilder {
     for (NodeOption fact : node.effective().all()) {
       if (!fact.name().equals("log.dir") && !server.isReplaced(fact.name())) {
         String given = server.bundleValue(fact.name()).orElse("");
-        server.replace(fact.name(), paths.relocated(given), "files are in a directory of the pod");
+        server.replace(
+            fact.name(), paths.replaceMountedPaths(given), "files are in a directory of the pod");
       }
     }
   }
@@ -244,17 +245,17 @@ final class PodBuilder {
    * Returns the readiness status file if the bundle's probe waits for in-sync replicas. Commands
    * from the bundle are never executed, so any other probe is emulated by a TCP check.
    */
-  private Optional<Path> readiness() {
+  private Optional<Path> readinessFile() {
     return InSyncProbe.isUsedBy(node)
         ? Optional.of(directory.resolve("readiness"))
         : Optional.empty();
   }
 
-  private List<String> kafka(
+  private List<String> kafkaCommandLine(
       JavaCommand java, List<String> options, Path hosts, Path file, Optional<Path> readiness) {
     return readiness.isEmpty()
-        ? java.line(options, hosts, KAFKA, List.of(file.toString()))
-        : java.line(
+        ? java.buildCommandLine(options, hosts, KAFKA, List.of(file.toString()))
+        : java.buildCommandLine(
             options,
             hosts,
             ObservedKafka.class.getName(),

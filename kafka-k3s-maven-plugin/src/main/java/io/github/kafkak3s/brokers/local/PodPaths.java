@@ -41,28 +41,28 @@ final class PodPaths {
   }
 
   /** Returns the local path for a container path. */
-  Path local(String path) {
+  Path toLocalPath(String path) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {
-      return below(directory.resolve("container"), path);
+      return resolveWithin(directory.resolve("container"), path);
     }
     if (FILE_VOLUME_TYPES.contains(workload.volumeSource(mount.get().volume()))) {
-      return below(directory.resolve("files"), path);
+      return resolveWithin(directory.resolve("files"), path);
     }
-    Path volume = below(directory.resolve("volumes"), mount.get().volume());
-    Path sub = below(volume, mount.get().subPath());
-    return below(sub, path.substring(Math.min(mount.get().path().length(), path.length())));
+    Path volume = resolveWithin(directory.resolve("volumes"), mount.get().volume());
+    Path sub = resolveWithin(volume, mount.get().subPath());
+    return resolveWithin(sub, path.substring(Math.min(mount.get().path().length(), path.length())));
   }
 
   /** Replaces each mounted container path in a text with its local path. */
-  String relocated(String text) {
+  String replaceMountedPaths(String text) {
     return mounted
         .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(local(found.group()).toString()));
+        .replaceAll(found -> Matcher.quoteReplacement(toLocalPath(found.group()).toString()));
   }
 
   /** Resolves a path segment by segment, dropping {@code ..} so that it cannot escape the root. */
-  private static Path below(Path root, String path) {
+  private static Path resolveWithin(Path root, String path) {
     Path result = root;
     for (String step : List.of(path.split("/"))) {
       if (!step.isEmpty() && !step.equals(".") && !step.equals("..")) {

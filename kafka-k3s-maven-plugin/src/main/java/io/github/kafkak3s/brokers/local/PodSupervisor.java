@@ -31,7 +31,7 @@ public final class PodSupervisor {
      * @param state {@code down}, {@code starting}, {@code ready} or {@code stopping}
      * @param time the time of the observation, in ms
      */
-    void state(PodHandle pod, String state, long time);
+    void onStateObserved(PodHandle pod, String state, long time);
   }
 
   private static final class Supervised {
@@ -97,7 +97,7 @@ public final class PodSupervisor {
    * @return the pods that have failed since the last poll
    */
   public List<PodHandle> restartAndPoll() throws LocalException, InterruptedException {
-    List<PodHandle> due = exited().stream()
+    List<PodHandle> due = failedPods().stream()
         .filter(pod -> clock.getAsLong() >= pods.get(pod).restartAt)
         .toList();
     if (!due.isEmpty()) {
@@ -123,16 +123,16 @@ public final class PodSupervisor {
         case STARTING -> each.isStopping ? "stopping" : "starting";
         case READY -> each.isStopping ? "stopping" : "ready";
       };
-      observer.state(pod, word, now);
+      observer.onStateObserved(pod, word, now);
       if (each.isWanted && state == State.DOWN && !each.hasExited) {
-        fail(pod, each, now);
+        recordFailure(pod, each, now);
         failed.add(pod);
       }
     });
     return failed;
   }
 
-  private static void fail(PodHandle pod, Supervised failed, long now) {
+  private static void recordFailure(PodHandle pod, Supervised failed, long now) {
     failed.hasExited = true;
     failed.failures++;
     if (failed.refusal.isEmpty()) {
@@ -173,19 +173,19 @@ public final class PodSupervisor {
   }
 
   /** Returns the pods that have failed and have not been restarted yet. */
-  public List<PodHandle> exited() {
+  public List<PodHandle> failedPods() {
     return pods.keySet().stream()
         .filter(pod -> pods.get(pod).isWanted && pods.get(pod).hasExited)
         .toList();
   }
 
   /** Returns the pods that should be running. */
-  public List<PodHandle> wanted() {
+  public List<PodHandle> podsThatShouldRun() {
     return pods.keySet().stream().filter(pod -> pods.get(pod).isWanted).toList();
   }
 
   /** Returns the pods that were stopped, or never started. */
-  public List<PodHandle> stopped() {
+  public List<PodHandle> stoppedPods() {
     return pods.keySet().stream().filter(pod -> !pods.get(pod).isWanted).toList();
   }
 }

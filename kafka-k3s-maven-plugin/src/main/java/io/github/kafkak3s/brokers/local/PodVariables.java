@@ -38,7 +38,10 @@ final class PodVariables {
       if (ADDRESSES.contains(entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))) {
         values.put(entry.name(), address);
       } else {
-        entry.literal().flatMap(this::expanded).ifPresent(text -> values.put(entry.name(), text));
+        entry
+            .literal()
+            .flatMap(this::expandReferences)
+            .ifPresent(text -> values.put(entry.name(), text));
       }
     }
     // Values found by analyzing the container's start command take precedence, because scripts and
@@ -54,7 +57,7 @@ final class PodVariables {
   }
 
   /** Expands each {@code $(NAME)} reference in a text. Returns empty if a variable is unknown. */
-  Optional<String> expanded(String text) {
+  Optional<String> expandReferences(String text) {
     Matcher matcher = REFERENCE.matcher(text);
     boolean isKnown = matcher.results().allMatch(found -> values.containsKey(found.group(1)));
     return isKnown

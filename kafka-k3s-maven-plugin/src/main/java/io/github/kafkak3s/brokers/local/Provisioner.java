@@ -64,7 +64,7 @@ public final class Provisioner {
         (int) cluster.pods().stream().filter(pod -> pod.plan().isBroker()).count();
     Path file = first.log().resolveSibling(STATE);
     try {
-      Files.writeString(file, forBrokers(state, brokers));
+      Files.writeString(file, adaptStateToLocalCluster(state, brokers));
     } catch (IOException e) {
       throw new LocalException("The declared state cannot be written to " + file + ": " + e, e);
     }
@@ -89,7 +89,7 @@ public final class Provisioner {
    * number of brokers. Lines that add, drain or remove Kafka nodes are dropped, because a local
    * cluster starts with its final set of nodes.
    */
-  static String forBrokers(String state, int brokers) {
+  static String adaptStateToLocalCluster(String state, int brokers) {
     return REPLICAS
         .matcher(NODE_CHANGE.matcher(state).replaceAll(""))
         .replaceAll(
@@ -99,7 +99,7 @@ public final class Provisioner {
   /** Returns whether a workload runs the provisioner. */
   static boolean isRunBy(Workload workload) {
     return workload.allContainers().stream()
-        .flatMap(container -> container.words("command").stream())
+        .flatMap(container -> container.commandWords("command").stream())
         .anyMatch(word -> word.text().equals(PROGRAM));
   }
 
@@ -113,7 +113,7 @@ public final class Provisioner {
    *
    * @throws LocalException if the declared state was not applied; the message includes the reason
    */
-  public List<String> end() throws LocalException {
+  public List<String> stopAndGetChanges() throws LocalException {
     boolean isDone = isDone();
     process.destroyForcibly();
     List<String> said = lines.join();

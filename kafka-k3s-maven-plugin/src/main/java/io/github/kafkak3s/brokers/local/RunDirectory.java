@@ -86,18 +86,18 @@ public final class RunDirectory implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw unusable(path, e);
+      throw unusableDirectoryException(path, e);
     } catch (UncheckedIOException e) {
-      throw unusable(path, e.getCause());
+      throw unusableDirectoryException(path, e.getCause());
     }
   }
 
   private static RunDirectory claim(Path path, RandomAccessFile mark)
       throws IOException, LocalException {
-    boolean isLocked = isLocked(mark.getChannel());
+    boolean isLocked = tryLockMarker(mark.getChannel());
     List<String> lines = read(mark.getChannel());
     if (!isLocked) {
-      throw inUse(path, lines);
+      throw directoryInUseException(path, lines);
     }
     if (!lines.isEmpty() && !lines.get(0).equals(HEADER)) {
       throw new LocalException("The file " + path.resolve(MARK)
@@ -105,30 +105,30 @@ public final class RunDirectory implements AutoCloseable {
           + USE_EMPTY_DIRECTORY_HELP);
     }
     if (!lines.contains(CLOSED) && Owner.of(lines).filter(Owner::isAlive).isPresent()) {
-      throw inUse(path, lines);
+      throw directoryInUseException(path, lines);
     }
-    empty(path);
+    deleteContents(path);
     RunDirectory directory = new RunDirectory(path, mark, keyOf(path));
     mark.setLength(0);
     directory.append(HEADER);
-    directory.append(Owner.line());
+    directory.append(Owner.markerLine());
     return directory;
   }
 
-  private static LocalException unusable(Path path, IOException e) {
+  private static LocalException unusableDirectoryException(Path path, IOException e) {
     return new LocalException(
-        "The directory " + path + " cannot be used: " + YamlSource.reason(e)
+        "The directory " + path + " cannot be used: " + YamlSource.describeError(e)
             + ". Correct that, or name another directory.",
         e);
   }
 
-  private static LocalException inUse(Path path, List<String> lines) {
+  private static LocalException directoryInUseException(Path path, List<String> lines) {
     String owner = Owner.of(lines).map(each -> " (process " + each.pid() + ")").orElse("");
     return new LocalException("Another run" + owner + " uses the directory " + path
         + "; wait until it has ended, or end it.");
   }
 
-  private static boolean isLocked(FileChannel mark) throws IOException {
+  private static boolean tryLockMarker(FileChannel mark) throws IOException {
     try {
       return mark.tryLock(LOCKED, 1, false) != null;
     } catch (OverlappingFileLockException e) {
@@ -148,7 +148,7 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  private static void empty(Path path) throws IOException, LocalException {
+  private static void deleteContents(Path path) throws IOException, LocalException {
     List<Path> entries;
     try (Stream<Path> listed = Files.list(path)) {
       entries = listed.filter(entry -> !entry.endsWith(MARK)).toList();
@@ -252,7 +252,7 @@ public final class RunDirectory implements AutoCloseable {
     /** Allowed difference in start times, in ms, since the system clock may be adjusted. */
     private static final long TOLERANCE = 2_000;
 
-    static String line() {
+    static String markerLine() {
       ProcessHandle current = ProcessHandle.current();
       return "owner " + current.pid() + " " + startOf(current);
     }

@@ -52,7 +52,7 @@ final class ServerFile {
   }
 
   /** Returns a property's value with local overrides applied, ignoring Kafka's default. */
-  Optional<String> current(String option) throws LocalException {
+  Optional<String> currentValue(String option) throws LocalException {
     Line line = replaced.get(option);
     return line == null ? bundleValue(option) : Optional.of(line.value());
   }
@@ -69,12 +69,12 @@ final class ServerFile {
 
   /** Returns the value of {@code listeners}, or Kafka's default if it is unset. */
   String listenersText() throws LocalException {
-    return current("listeners").orElse(node.effective().catalogue().defaultOf("listeners"));
+    return currentValue("listeners").orElse(node.effective().catalogue().defaultOf("listeners"));
   }
 
   /** Returns the advertised address of a listener, if it has one. */
-  Optional<ListenerAddress> advertised(String listener) throws LocalException {
-    return current("advertised.listeners").flatMap(ListenerAddress::parseAll).stream()
+  Optional<ListenerAddress> advertisedAddress(String listener) throws LocalException {
+    return currentValue("advertised.listeners").flatMap(ListenerAddress::parseAll).stream()
         .flatMap(List::stream)
         .filter(each -> each.name().equals(listener))
         .findFirst();
@@ -82,29 +82,29 @@ final class ServerFile {
 
   /** Returns the voters with local overrides applied, or an empty list if they are malformed. */
   List<Voter> voters() throws LocalException {
-    return current("controller.quorum.voters").flatMap(Voter::parseAll).orElse(List.of());
+    return currentValue("controller.quorum.voters").flatMap(Voter::parseAll).orElse(List.of());
   }
 
   /** Returns whether the pod has the broker role locally. */
   boolean isBroker() throws LocalException {
-    return has("process.roles", "broker") || node.isBroker();
+    return listContains("process.roles", "broker") || node.isBroker();
   }
 
   /** Returns whether the pod has the controller role locally. */
   boolean isController() throws LocalException {
-    return has("process.roles", "controller") || node.isController();
+    return listContains("process.roles", "controller") || node.isController();
   }
 
   /** Returns whether a listener is a controller listener. */
   boolean isControllerListener(ListenerAddress listener) throws LocalException {
-    return has("controller.listener.names", listener.name())
+    return listContains("controller.listener.names", listener.name())
         || node.listeners().stream()
             .anyMatch(each -> each.isController() && each.name().equals(listener.name()));
   }
 
   /** Returns whether a list property currently contains an item, ignoring case. */
-  boolean has(String option, String item) throws LocalException {
-    return CommaList.split(current(option).orElse("").strip()).stream()
+  boolean listContains(String option, String item) throws LocalException {
+    return CommaList.split(currentValue(option).orElse("").strip()).stream()
         .anyMatch(item::equalsIgnoreCase);
   }
 
@@ -123,7 +123,7 @@ final class ServerFile {
   List<ListenerAddress> clientListeners() throws LocalException {
     List<ListenerAddress> all = brokerListeners();
     List<ListenerAddress> others = all.stream()
-        .filter(listener -> !node.effective().isBetweenBrokers(listener.name()))
+        .filter(listener -> !node.effective().isInterBrokerListener(listener.name()))
         .toList();
     return others.isEmpty() ? all : others;
   }
@@ -172,8 +172,9 @@ final class ServerFile {
 
   String text() throws LocalException {
     StringBuilder text = new StringBuilder();
-    Optional<String> own =
-        node.readFile().map(ConfigFile::text).flatMap(file -> file.text().known());
+    Optional<String> own = node.propertiesFileInUse()
+        .map(ConfigFile::text)
+        .flatMap(file -> file.text().valueIfKnown());
     own.ifPresent(text::append);
     Map<String, String> added = new LinkedHashMap<>();
     for (NodeOption fact : node.effective().all()) {
@@ -203,7 +204,7 @@ final class ServerFile {
         .or(() -> fact.variable()
             .filter(variable -> !variable.isSecret())
             .flatMap(variable -> variables.get(variable.name())))
-        .or(() -> fact.raw().isEmpty() ? Optional.empty() : variables.expanded(fact.raw()))
+        .or(() -> fact.raw().isEmpty() ? Optional.empty() : variables.expandReferences(fact.raw()))
         .map(variables::withAddress)
         .filter(text -> !text.contains(ShellText.PLACEHOLDER))
         .orElseThrow(() -> new LocalException(

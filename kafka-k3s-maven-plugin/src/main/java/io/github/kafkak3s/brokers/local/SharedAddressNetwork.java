@@ -51,7 +51,7 @@ final class SharedAddressNetwork implements Network {
     this.address = addressOf(host);
     int start = (int) (ProcessHandle.current().pid() % BLOCKS);
     this.claim = IntStream.range(start, start + BLOCKS)
-        .mapToObj(block -> Loopback.bound(address, FIRST + block % BLOCKS * SIZE))
+        .mapToObj(block -> Loopback.tryBind(address, FIRST + block % BLOCKS * SIZE))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseThrow(() -> new LocalException("No block of ports from " + FIRST + " to "
@@ -87,7 +87,7 @@ final class SharedAddressNetwork implements Network {
   private int nextPort() throws LocalException {
     while (last + 1 < claim.getLocalPort() + SIZE) {
       last++;
-      Optional<DatagramSocket> unclaimed = claimed(last);
+      Optional<DatagramSocket> unclaimed = tryReserveUdpPort(last);
       unclaimed.ifPresent(DatagramSocket::close);
       if (unclaimed.isPresent() && Loopback.isFree(address, last)) {
         return last;
@@ -103,16 +103,16 @@ final class SharedAddressNetwork implements Network {
   }
 
   @Override
-  public List<String> hosts() {
+  public List<String> hostsFileLines() {
     return host.equals(address) ? List.of() : List.of(address + " " + host);
   }
 
   @Override
-  public List<String> hosts(KafkaNode node) {
+  public List<String> hostsFileLines(KafkaNode node) {
     return List.of(address + " localhost " + node.podName());
   }
 
-  private Optional<DatagramSocket> claimed(int port) {
+  private Optional<DatagramSocket> tryReserveUdpPort(int port) {
     try {
       return Optional.of(new DatagramSocket(port, InetAddress.getByName(address)));
     } catch (IOException e) {
@@ -144,7 +144,7 @@ final class SharedAddressNetwork implements Network {
       throw new LocalException("No port is left for " + user + ": each broker takes the next one,"
           + " and " + LAST_PORT + " is the last. Start with a lower port.");
     }
-    Optional<DatagramSocket> own = claimed(port);
+    Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);
     if (own.isEmpty() || !Loopback.isFree(address, port)) {
       throw new LocalException("Port " + port + " of " + address + ", for " + user + ", is taken"
@@ -157,20 +157,21 @@ final class SharedAddressNetwork implements Network {
   }
 
   @Override
-  public void join(List<ServerFile> pods) throws LocalException {
+  public void rewriteAddresses(List<ServerFile> pods) throws LocalException {
     if (fixed.isPresent()) {
       assignFixedPorts(pods, fixed.get().first());
     }
     Map<Integer, Integer> quorum = new LinkedHashMap<>();
     for (ServerFile pod : pods) {
-      listen(pod, quorum);
+      assignListenerPorts(pod, quorum);
     }
     for (ServerFile pod : pods) {
       rewriteQuorumAddresses(pod, quorum);
     }
   }
 
-  private void listen(ServerFile pod, Map<Integer, Integer> quorum) throws LocalException {
+  private void assignListenerPorts(ServerFile pod, Map<Integer, Integer> quorum)
+      throws LocalException {
     List<ListenerAddress> listeners = pod.listeners();
     if (listeners.isEmpty()) {
       throw new LocalException(pod.node().declared().placeOfAbsent() + ": the listeners of pod "
@@ -186,7 +187,7 @@ final class SharedAddressNetwork implements Network {
       }
       int port = own.get(listener.name());
       bound.add(new ListenerAddress(listener.name(), address, port).toString());
-      if (pod.advertised(listener.name()).isPresent()) {
+      if (pod.advertisedAddress(listener.name()).isPresent()) {
         advertised.add(new ListenerAddress(listener.name(), host, port).toString());
       }
       if (pod.isControllerListener(listener)) {
@@ -209,7 +210,7 @@ final class SharedAddressNetwork implements Network {
     if (!voters.isEmpty()) {
       pod.replace("controller.quorum.voters", String.join(",", voters), WHY);
     }
-    if (pod.current("controller.quorum.bootstrap.servers")
+    if (pod.currentValue("controller.quorum.bootstrap.servers")
         .filter(text -> !text.isBlank())
         .isPresent()) {
       List<String> servers =

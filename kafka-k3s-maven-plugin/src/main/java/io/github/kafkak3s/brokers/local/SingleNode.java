@@ -24,7 +24,7 @@ final class SingleNode {
 
   private SingleNode() {}
 
-  static KafkaNode node(KafkaCluster cluster) throws LocalException {
+  static KafkaNode firstBroker(KafkaCluster cluster) throws LocalException {
     if (cluster.brokers().isEmpty()) {
       throw new LocalException(cluster.nodes().get(0).workload().object().place()
           + ": none of the cluster's nodes is known to be a broker, so the cluster cannot be"
@@ -42,8 +42,10 @@ final class SingleNode {
       }
     }
     if (quorum.isEmpty()) {
-      String name =
-          pod.current("controller.listener.names").orElse(QUORUM).split(",")[0].strip();
+      String name = pod.currentValue("controller.listener.names")
+          .orElse(QUORUM)
+          .split(",")[0]
+          .strip();
       quorum = Optional.of(new ListenerAddress(name, "", QUORUM_PORT));
       pod.replace("listeners", pod.listenersText() + "," + quorum.get(), WHY);
       requestClientCertificate(pod, name);
@@ -64,7 +66,7 @@ final class SingleNode {
   /** Requests client certificates on an SSL controller listener, as the real controllers do. */
   private static void requestClientCertificate(ServerFile pod, String quorum)
       throws LocalException {
-    if (pod.has("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {
+    if (pod.listContains("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {
       pod.replace(ListenerOption.prefix(quorum) + "ssl.client.auth", "requested", WHY);
     }
   }

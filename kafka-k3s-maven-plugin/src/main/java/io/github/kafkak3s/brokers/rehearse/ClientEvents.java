@@ -17,11 +17,12 @@ record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
         ledger.failed(line[1], (int) parseLong(line[2]), parseLong(line[4]), line[5]);
       case "read" -> ledger.read(line[1], (int) parseLong(line[2]));
       case "found" -> ledger.found(line[1], parseLong(line[2]));
-      case "ended" -> recorder.problem("the " + line[1] + " has ended: " + line[2]);
+      case "ended" -> recorder.recordClientError("the " + line[1] + " has ended: " + line[2]);
       case "quorum" -> recorder.recordQuorumLeader((int) parseLong(line[2]), parseLong(line[1]));
       case "followed" -> recorder.recordVotersCaughtUp(parseLong(line[1]));
       case "partition" ->
-        recorder.partition(line[2], (int) parseLong(line[3]), line[4], line[5], parseLong(line[1]));
+        recorder.recordPartitionState(
+            line[2], (int) parseLong(line[3]), line[4], line[5], parseLong(line[1]));
       default -> {
         // Ignore lines that a library wrote to standard output.
       }

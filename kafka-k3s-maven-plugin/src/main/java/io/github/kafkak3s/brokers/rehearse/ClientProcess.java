@@ -38,13 +38,13 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
     this.log = log;
     this.events = events;
-    Thread pump = new Thread(this::pump, "drill-client");
+    Thread pump = new Thread(this::readClientOutput, "drill-client");
     pump.setDaemon(true);
     pump.start();
   }
 
   @Override
-  public CompletableFuture<List<List<String>>> ask(
+  public CompletableFuture<List<List<String>>> sendRequest(
       long timeout, String verb, List<String> arguments) {
     String number = Integer.toString(numbers.incrementAndGet());
     PendingRequest asking = new PendingRequest(new ArrayList<>(), new CompletableFuture<>());
@@ -62,7 +62,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
     return asking.answer();
   }
 
-  private void pump() {
+  private void readClientOutput() {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         handleLine(line.split("\t", -1));
@@ -92,7 +92,7 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   }
 
   @Override
-  public void check() throws LocalException {
+  public void requireRunning() throws LocalException {
     if (!process.isAlive()) {
       throw new LocalException("The clients of the rehearsal have ended with exit code "
           + process.exitValue() + "; their log is " + log + ".");

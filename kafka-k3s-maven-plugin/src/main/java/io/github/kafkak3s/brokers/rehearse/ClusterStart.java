@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
@@ -52,7 +52,7 @@ final class ClusterStart implements StepActions {
     }
 
     /** Returns the IDs of the given brokers that are unregistered or fenced. */
-    List<Integer> missing(List<PodHandle> pods) {
+    List<Integer> missingBrokerIds(List<PodHandle> pods) {
       return pods.stream()
           .map(PodHandle::id)
           .filter(id -> !brokers.containsKey(id))
@@ -70,8 +70,8 @@ final class ClusterStart implements StepActions {
     start();
     boolean hasFormed = awaitFormed(begin + RehearsalContext.START_TIMEOUT);
     List<String> details = new StartDiagnosis(context, snapshot).sentences();
-    String pods = NumberFormat.counted(context.pods().size(), "pod");
-    String time = seconds(context.now() - begin);
+    String pods = NumberFormat.countWithNoun(context.pods().size(), "pod");
+    String time = formatSeconds(context.now() - begin);
     if (!hasFormed || !details.isEmpty()) {
       return new Result(false, pods + " did not form the cluster in " + time, details);
     }
@@ -93,12 +93,12 @@ final class ClusterStart implements StepActions {
     });
     context.reportAction(
         Step.FORM,
-        RehearsalContext.phrase(
+        RehearsalContext.joinNames(
             atOnce.stream().map(PodHandle::name).toList(), " starts", " start"));
     context.supervisor().start(atOnce);
     long end = context.now() + RehearsalContext.START_TIMEOUT;
     while (inOrder.stream().anyMatch(each -> each.size() > 1) && context.now() < end) {
-      context.tick();
+      context.sleepAndSupervise();
       for (List<PodHandle> pods : inOrder) {
         if (pods.size() > 1 && context.supervisor().areReady(pods.subList(0, 1))) {
           pods.remove(0);
@@ -122,7 +122,7 @@ final class ClusterStart implements StepActions {
     long quietSince = context.now();
     long formedSince = Long.MAX_VALUE;
     while (context.now() < end) {
-      context.tick();
+      context.sleepAndSupervise();
       if (!quorum.isDone() || !cluster.isDone()) {
         continue;
       }
@@ -135,7 +135,7 @@ final class ClusterStart implements StepActions {
         return true;
       }
       PodSupervisor supervisor = context.supervisor();
-      boolean isHopeless = supervisor.exited().containsAll(supervisor.wanted())
+      boolean isHopeless = supervisor.failedPods().containsAll(supervisor.podsThatShouldRun())
           || context.pods().stream().anyMatch(pod -> supervisor.failures(pod) >= MAX_FAILURES);
       if (isHopeless || context.now() - quietSince > STALL_TIMEOUT) {
         return false;
@@ -159,13 +159,13 @@ final class ClusterStart implements StepActions {
       throws InterruptedException {
     Map<Integer, String> brokers = new LinkedHashMap<>();
     try {
-      for (List<String> row : RehearsalContext.answer(cluster)) {
+      for (List<String> row : RehearsalContext.responseOf(cluster)) {
         String problem = row.get(3);
         brokers.put(
             Integer.valueOf(row.get(0)),
             problem.isEmpty() ? "" : row.get(1) + ":" + row.get(2) + ": " + problem);
       }
-      List<List<String>> rows = RehearsalContext.answer(quorum);
+      List<List<String>> rows = RehearsalContext.responseOf(quorum);
       Map<Integer, Long> voters = new LinkedHashMap<>();
       for (List<String> row : rows.subList(1, rows.size())) {
         // Offsets change constantly, so only record whether the voter has fetched at all.
@@ -180,7 +180,7 @@ final class ClusterStart implements StepActions {
   private boolean isFormed() {
     return snapshot.leader() >= 0
         && snapshot.votersThatNeverFetched().isEmpty()
-        && snapshot.missing(context.brokers()).isEmpty()
+        && snapshot.missingBrokerIds(context.brokers()).isEmpty()
         && context.supervisor().areReady(context.pods());
   }
 

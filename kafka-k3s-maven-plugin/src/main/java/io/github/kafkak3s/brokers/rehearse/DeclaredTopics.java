@@ -27,12 +27,13 @@ record DeclaredTopics(RehearsalContext context, Program provisioner, StepActions
     context.await(TIMEOUT, program.get()::isDone);
     int changes;
     try {
-      changes = program.get().end().size();
+      changes = program.get().stopAndGetChanges().size();
     } catch (LocalException e) {
       return new Result(false, "the declared topics cannot be created", List.of(e.getMessage()));
     }
     Result result = next.run();
-    String made = "the declared topics took " + NumberFormat.counted(changes, "change") + "; ";
+    String made =
+        "the declared topics took " + NumberFormat.countWithNoun(changes, "change") + "; ";
     return new Result(result.hasPassed(), made + result.summary(), result.details());
   }
 }

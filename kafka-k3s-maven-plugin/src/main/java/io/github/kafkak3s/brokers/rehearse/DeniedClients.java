@@ -10,14 +10,14 @@ record DeniedClients(RehearsalContext context) {
   private static final long TIMEOUT = 15_000;
 
   /** Describes each client that was accepted, or was rejected with an unexpected error. */
-  List<String> failures(String topic)
+  List<String> findUnexpectedResults(String topic)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<String> failures = new ArrayList<>();
     for (RefusedClient client : context.refusedClients()) {
       context.reportProgress(Step.TOPICS, describe(client));
       try {
         List<String> row = context
-            .ask(TIMEOUT, "refusal", client.properties().toString(), topic)
+            .sendAndAwaitResponse(TIMEOUT, "refusal", client.properties().toString(), topic)
             .get(0);
         if (row.get(0).isEmpty()) {
           failures.add(describe(client) + " and is accepted instead of getting "

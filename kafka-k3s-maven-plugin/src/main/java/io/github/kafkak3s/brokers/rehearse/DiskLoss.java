@@ -68,15 +68,15 @@ final class DiskLoss implements StepActions {
   private boolean loseReplicas(List<String> copies)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> pods = copies.stream().map(context::pod).toList();
-    String event = LostDisks.event(copies);
+    String event = LostDisks.describeDiskLoss(copies);
     context.reportAction(Step.DISKS, event);
     context.supervisor().kill(pods);
     LostDisks.restartPods(context, Step.DISKS, pods, copies);
-    settle(context.pods());
+    awaitReadyAndPause(context.pods());
     Prediction claim = recordPrediction(
         event,
         copies,
-        guarantees.covering(Promise.DURABILITY, copies, model),
+        guarantees.findCoveringGuarantee(Promise.DURABILITY, copies, model),
         Optional.of(false),
         "");
     return claim.observed().isPresent() && !claim.isBroken();
@@ -86,42 +86,42 @@ final class DiskLoss implements StepActions {
   private boolean restartVotersWithEmptyDisks()
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> voters = model.voters().stream().map(context::pod).toList();
-    List<PodHandle> empty = model.majority().stream().map(context::pod).toList();
+    List<PodHandle> empty = model.majorityOfVoters().stream().map(context::pod).toList();
     List<String> names = empty.stream().map(PodHandle::name).toList();
     String event =
-        RehearsalContext.phrase(names, " comes", " come") + " back first, with empty disks";
+        RehearsalContext.joinNames(names, " comes", " come") + " back first, with empty disks";
     context.reportAction(Step.DISKS, event);
     context.supervisor().kill(voters);
     for (PodHandle pod : empty) {
       pod.detachDisks();
     }
     context.supervisor().start(empty);
-    List<String> refusals = LostDisks.refusals(context, names);
+    List<String> refusals = LostDisks.formatRefusalMessages(context, names);
     details.addAll(refusals);
     boolean isRefused = !refusals.isEmpty();
     if (isRefused) {
       context.reportAction(
-          Step.DISKS, "the disks of " + RehearsalContext.phrase(names) + " are attached again");
+          Step.DISKS, "the disks of " + RehearsalContext.joinNames(names) + " are attached again");
       context.supervisor().kill(empty);
       for (PodHandle pod : empty) {
         pod.attachDisks();
       }
     } else {
-      settle(empty);
+      awaitReadyAndPause(empty);
     }
-    context.supervisor().start(context.supervisor().stopped());
-    settle(context.pods());
+    context.supervisor().start(context.supervisor().stoppedPods());
+    awaitReadyAndPause(context.pods());
     Prediction claim = recordPrediction(
         event,
         names,
         Optional.of(Guarantees.NOTHING_ERASED),
-        expected(names, isRefused),
+        predictRecordsSurvive(names, isRefused),
         isRefused ? ": the pods refuse to form another cluster" : "");
     return claim.observed().orElse(false);
   }
 
   /** Waits until the pods are ready, then allows time for any data loss to happen. */
-  private void settle(List<PodHandle> pods)
+  private void awaitReadyAndPause(List<PodHandle> pods)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.await(RehearsalContext.START_TIMEOUT, () -> context.supervisor().areReady(pods));
     context.await(HEAD_START, () -> false);
@@ -159,7 +159,7 @@ final class DiskLoss implements StepActions {
    * Predicts whether all records survive. If the pods refused to format their empty disks, the
    * original disks are reattached, so data could only be lost if the empty voters formed a quorum.
    */
-  private Optional<Boolean> expected(List<String> empty, boolean isRefused) {
+  private Optional<Boolean> predictRecordsSurvive(List<String> empty, boolean isRefused) {
     Optional<MinimalFailure> smallest = model.smallestLoss();
     return isRefused && smallest.filter(each -> each.cause().isQuorum()).isEmpty()
         ? smallest.map(each -> true)

@@ -40,22 +40,22 @@ final class Expectation {
   }
 
   /** Returns the smallest failure that breaks a promise, or empty if the model has no result. */
-  Optional<MinimalFailure> smallest(Promise promise, Failure failure) {
-    return proof.flatMap(all -> all.smallest(promise, failure));
+  Optional<MinimalFailure> smallestFailure(Promise promise, Failure failure) {
+    return proof.flatMap(all -> all.smallestFailure(promise, failure));
   }
 
   /**
    * Returns the smallest failure that breaks a guarantee's promise. The failure is counted in
    * Kubernetes nodes or in zones, depending on the guarantee.
    */
-  Optional<MinimalFailure> smallest(Guarantee guarantee) {
-    return smallest(
+  Optional<MinimalFailure> smallestFailure(Guarantee guarantee) {
+    return smallestFailure(
         guarantee.promise(), guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE);
   }
 
   /** Returns the smallest set of pods whose disk loss causes record loss. */
   Optional<MinimalFailure> smallestLoss() {
-    return smallest(Promise.DURABILITY, Failure.POD);
+    return smallestFailure(Promise.DURABILITY, Failure.POD);
   }
 
   /**
@@ -63,7 +63,7 @@ final class Expectation {
    * number of failures that the guarantee tolerates. Empty if the model has no result.
    */
   List<String> podsToKill(Guarantee guarantee) {
-    return smallest(guarantee).stream()
+    return smallestFailure(guarantee).stream()
         .flatMap(smallest -> smallest.failed().stream())
         .limit(guarantee.failures())
         .flatMap(List::stream)
@@ -75,14 +75,14 @@ final class Expectation {
    * Topic creation is not expected to work during the update.
    */
   Optional<Boolean> holdsDuringRollingUpdate(Promise promise, int brokers) {
-    return smallest(promise, Failure.ROLL)
+    return smallestFailure(promise, Failure.ROLL)
         .filter(found -> found.cause().replicas() <= brokers)
         .map(found -> found.size() > 0);
   }
 
   /** Returns whether only simultaneous updates of several workloads break a promise. */
   boolean isBrokenByConcurrentUpdates(Promise promise) {
-    List<String> planned = smallest(promise, Failure.ROLL)
+    List<String> planned = smallestFailure(promise, Failure.ROLL)
         .filter(found -> found.size() == 0)
         .map(MinimalFailure::planned)
         .orElse(List.of());
@@ -100,12 +100,12 @@ final class Expectation {
    * @param topics the topics that receive traffic, by name
    * @param before the replica assignment of each partition when the pods went down
    */
-  Optional<Boolean> holds(
+  Optional<Boolean> predictHolds(
       Promise promise,
       Collection<String> away,
       Map<String, RehearsalContext.Topic> topics,
       Map<String, Replicas> before) {
-    Optional<MinimalFailure> smallest = smallest(promise, Failure.POD);
+    Optional<MinimalFailure> smallest = smallestFailure(promise, Failure.POD);
     if (smallest.isEmpty() || away.size() < smallest.get().size()) {
       return smallest.map(each -> true);
     }
@@ -122,7 +122,7 @@ final class Expectation {
             : Optional.of(hasQuorum
                 && before.entrySet().stream()
                     .allMatch(each -> survivingReplicas(each.getValue(), away)
-                        >= topics.get(topic(each.getKey())).minIsr()));
+                        >= topics.get(topicOfPartition(each.getKey())).minIsr()));
       }
       case READS ->
         Optional.of(before.values().stream()
@@ -173,14 +173,14 @@ final class Expectation {
   }
 
   /** Returns the first voters, in order, that together form a majority. */
-  List<String> majority() {
+  List<String> majorityOfVoters() {
     return voters.stream().limit(voters.size() / 2 + 1).toList();
   }
 
   /** Returns whether the given pods include too few voters to elect a leader on their own. */
   boolean isMinority(Collection<String> pods) {
     return pods.stream().filter(voters::contains).count()
-        <= voters.size() - majority().size();
+        <= voters.size() - majorityOfVoters().size();
   }
 
   /** Returns whether a majority of voters is still running while the given pods are down. */
@@ -193,7 +193,7 @@ final class Expectation {
   }
 
   /** Returns the topic part of a partition name such as {@code topic-0}. */
-  static String topic(String partition) {
+  static String topicOfPartition(String partition) {
     return partition.substring(0, partition.lastIndexOf('-'));
   }
 }

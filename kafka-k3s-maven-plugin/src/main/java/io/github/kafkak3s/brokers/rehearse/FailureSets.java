@@ -43,16 +43,16 @@ final class FailureSets {
       boolean areSinglesDone) {
     FailureSets found = new FailureSets(context);
     for (Promise promise : List.of(Promise.CONTROL, Promise.WRITES, Promise.READS)) {
-      model.smallest(promise, Failure.POD).ifPresent(each -> found.add(promise, each));
+      model.smallestFailure(promise, Failure.POD).ifPresent(each -> found.add(promise, each));
     }
     guarantees.stream()
         .filter(each -> each.promise() != Promise.DURABILITY)
-        .forEach(each -> found.keep(model.podsToKill(each)));
+        .forEach(each -> found.addIfNotEmpty(model.podsToKill(each)));
     // Skip a set of pods that should lose their disks if another set already kills all of those
     // pods.
     disks.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
-        .forEach(found::keep);
+        .forEach(found::addIfNotEmpty);
     return found.sets.stream()
         .filter(set -> set.size() > (areSinglesDone ? 1 : 0))
         .sorted(Comparator.comparing(List::size))
@@ -63,7 +63,7 @@ final class FailureSets {
    * Returns a single-pod set for each broker and for the quorum leader. The leader comes first if
    * it is a broker. The pods in {@code last} come last, so that they can stay down.
    */
-  static List<List<String>> singles(RehearsalContext context, List<String> last) {
+  static List<List<String>> singlePodSets(RehearsalContext context, List<String> last) {
     String leader = context.recorder().leader();
     return context.pods().stream()
         .filter(pod -> pod.node().isBroker() || pod.name().equals(leader))
@@ -79,13 +79,13 @@ final class FailureSets {
       return;
     }
     List<String> breaking = smallest.cause().isQuorum()
-        ? ofQuorum(promise, smallest)
-        : ofReplicas(promise, smallest.cause()).orElse(List.of());
-    keep(breaking.subList(0, Math.min(breaking.size(), smallest.tolerated())));
-    keep(breaking);
+        ? podsThatBreakQuorum(promise, smallest)
+        : replicasThatBreakPromise(promise, smallest.cause()).orElse(List.of());
+    addIfNotEmpty(breaking.subList(0, Math.min(breaking.size(), smallest.toleratedFailures())));
+    addIfNotEmpty(breaking);
   }
 
-  private void keep(List<String> pods) {
+  private void addIfNotEmpty(List<String> pods) {
     if (!pods.isEmpty()) {
       sets.add(List.copyOf(new TreeSet<>(pods)));
     }
@@ -95,7 +95,7 @@ final class FailureSets {
    * Returns pods that break the quorum. For writes, a broker is added, because existing producers
    * continue without a quorum until a broker fails.
    */
-  private List<String> ofQuorum(Promise promise, MinimalFailure smallest) {
+  private List<String> podsThatBreakQuorum(Promise promise, MinimalFailure smallest) {
     List<String> pods = new ArrayList<>(smallest.pods());
     boolean hasBroker = pods.stream().anyMatch(pod -> context.pod(pod).node().isBroker());
     if (promise == Promise.WRITES && !hasBroker) {
@@ -108,7 +108,7 @@ final class FailureSets {
    * Returns enough replicas of one partition to break the promise. The partition is the first whose
    * replication settings match the given cause.
    */
-  private Optional<List<String>> ofReplicas(Promise promise, Cause cause) {
+  private Optional<List<String>> replicasThatBreakPromise(Promise promise, Cause cause) {
     int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;
     return context.recorder().replicas().entrySet().stream()
         .filter(each -> matchesCause(each, cause))
@@ -117,7 +117,8 @@ final class FailureSets {
   }
 
   private boolean matchesCause(Map.Entry<String, Replicas> partition, Cause cause) {
-    RehearsalContext.Topic topic = context.topics().get(Expectation.topic(partition.getKey()));
+    RehearsalContext.Topic topic =
+        context.topics().get(Expectation.topicOfPartition(partition.getKey()));
     return topic != null
         && topic.replicas() == cause.replicas()
         && topic.minIsr() == cause.minIsr()

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
@@ -54,21 +54,21 @@ final class Failures implements StepActions {
     this.disks = disks;
     this.sets = sets;
     this.next = next;
-    this.timeouts = longest("broker.session.timeout.ms")
-        + longest("controller.quorum.fetch.timeout.ms")
-        + 2 * longest("controller.quorum.election.timeout.ms");
+    this.timeouts = longestConfiguredTimeout("broker.session.timeout.ms")
+        + longestConfiguredTimeout("controller.quorum.fetch.timeout.ms")
+        + 2 * longestConfiguredTimeout("controller.quorum.election.timeout.ms");
   }
 
-  private long longest(String option) {
+  private long longestConfiguredTimeout(String option) {
     return context.cluster().nodes().stream()
-        .mapToLong(node -> node.declared().assumed().number(option))
+        .mapToLong(node -> node.declared().toBrokerConfigWithDefaults().longValue(option))
         .max()
         .orElseThrow();
   }
 
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.ledger().nextGap(context.now());
+    context.ledger().takeLongestGap(context.now());
     boolean goesOn = true;
     int done = 0;
     List<List<String>> left = new ArrayList<>(sets);
@@ -90,10 +90,13 @@ final class Failures implements StepActions {
     if (goesOn && !staysAway) {
       restartStoppedPods();
     }
-    RecordLedger.Gap gap = context.ledger().nextGap(context.now());
+    RecordLedger.Gap gap = context.ledger().takeLongestGap(context.now());
     String figure = "%s of %s %s killed, longest wait for an acknowledgement %s"
         .formatted(
-            done, sets.size(), step == Step.KILL ? "pods" : "sets of pods", seconds(gap.length()));
+            done,
+            sets.size(),
+            step == Step.KILL ? "pods" : "sets of pods",
+            formatSeconds(gap.length()));
     return new Result(
         details.isEmpty(),
         sets.isEmpty()
@@ -104,7 +107,7 @@ final class Failures implements StepActions {
   }
 
   private List<String> stoppedPods() {
-    return context.supervisor().stopped().stream().map(PodHandle::name).toList();
+    return context.supervisor().stoppedPods().stream().map(PodHandle::name).toList();
   }
 
   /**
@@ -113,19 +116,19 @@ final class Failures implements StepActions {
    */
   private void kill(List<String> names)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    String event = RehearsalContext.phrase(names, " is killed", " are killed");
+    String event = RehearsalContext.joinNames(names, " is killed", " are killed");
     List<String> before = stoppedPods();
     context.reportAction(step, event);
     context.supervisor().kill(names.stream().map(context::pod).toList());
     List<String> away = Stream.concat(before.stream(), names.stream()).sorted().toList();
     Map<String, Replicas> replicas = context.recorder().replicas();
     Function<Promise, Optional<Boolean>> expected =
-        promise -> model.holds(promise, away, context.topics(), replicas);
+        promise -> model.predictHolds(promise, away, context.topics(), replicas);
     Outage absence = new Outage(context, away, expected);
     absence.watch(timeouts + RESERVE, timeouts + LONG_RESERVE);
     String all = before.isEmpty()
         ? event
-        : event + " while " + RehearsalContext.phrase(before, " is down", " are down");
+        : event + " while " + RehearsalContext.joinNames(before, " is down", " are down");
     absence
         .observablePromises()
         .forEach(promise -> recordPrediction(promise, all, absence, expected.apply(promise)));
@@ -137,18 +140,21 @@ final class Failures implements StepActions {
         promise,
         event,
         absence.away(),
-        guarantees.covering(promise, absence.away(), model),
+        guarantees.findCoveringGuarantee(promise, absence.away(), model),
         expected,
         Optional.of(absence.holds(promise)),
         absence.describeMeasurement(promise));
     context.predictions().add(claim);
     if (claim.isBroken()) {
-      details.add("%s stop when %s: %s".formatted(promise.word(), event, claim.figure()));
+      details.add("%s stop when %s: %s".formatted(promise.displayName(), event, claim.figure()));
     }
     if (claim.isDisagreement()) {
       details.add("the model predicts that %s %s when %s, but on the brokers: %s; this is a bug of"
               .formatted(
-                  promise.word(), expected.get() ? "continue" : "stop", event, claim.figure())
+                  promise.displayName(),
+                  expected.get() ? "continue" : "stop",
+                  event,
+                  claim.figure())
           + " this plugin");
     }
   }
@@ -156,14 +162,14 @@ final class Failures implements StepActions {
   /** Restarts all stopped pods and returns whether the cluster fully recovers. */
   private boolean restartStoppedPods()
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    List<PodHandle> away = context.supervisor().stopped();
+    List<PodHandle> away = context.supervisor().stoppedPods();
     if (!away.isEmpty()) {
       details.addAll(disks.restartPods(step, away));
     }
     boolean isWhole = context.awaitHealthy();
     if (!isWhole) {
-      details.add(
-          "after " + seconds(RehearsalContext.START_TIMEOUT) + " " + context.describeUnhealthy());
+      details.add("after " + formatSeconds(RehearsalContext.START_TIMEOUT) + " "
+          + context.describeUnhealthy());
     }
     return isWhole;
   }

@@ -31,29 +31,30 @@ record Guarantees(List<Guarantee> written) {
    * Returns the first guarantee that covers the simultaneous failure of the given pods. A guarantee
    * for n failures covers any n pods, and the pods that the model places in those failure domains.
    */
-  Optional<String> covering(Promise promise, List<String> pods, Expectation model) {
+  Optional<String> findCoveringGuarantee(Promise promise, List<String> pods, Expectation model) {
     return written.stream()
         .filter(each -> each.promise() == promise)
         .filter(each -> each.failures() >= pods.size() || model.podsToKill(each).containsAll(pods))
-        .map(Guarantees::text)
+        .map(Guarantees::describe)
         .findFirst();
   }
 
   /** Describes each guarantee that the rehearsal cannot test. */
-  List<String> untested(Expectation model) {
+  List<String> untestedGuarantees(Expectation model) {
     List<String> untried = new ArrayList<>();
     for (Guarantee each : written) {
-      if (each.promise() != Promise.DURABILITY && model.smallest(each).isEmpty()) {
+      if (each.promise() != Promise.DURABILITY && model.smallestFailure(each).isEmpty()) {
         untried.add("the guarantee %s: it is not known which pods a %s failure takes down"
-            .formatted(text(each), each.domain().word()));
+            .formatted(describe(each), each.domain().displayName()));
       }
     }
     return untried;
   }
 
   /** Formats a guarantee, for example {@code writes: 1 node failure}. */
-  static String text(Guarantee guarantee) {
-    return guarantee.promise().word() + ": "
-        + NumberFormat.counted(guarantee.failures(), guarantee.domain().word() + " failure");
+  static String describe(Guarantee guarantee) {
+    return guarantee.promise().displayName() + ": "
+        + NumberFormat.countWithNoun(
+            guarantee.failures(), guarantee.domain().displayName() + " failure");
   }
 }

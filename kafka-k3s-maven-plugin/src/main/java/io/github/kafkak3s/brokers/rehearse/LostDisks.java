@@ -41,23 +41,25 @@ final class LostDisks {
     this.model = model;
     this.guarantees = guarantees;
     this.isWanted = isWanted;
-    this.tolerated = model.smallestLoss().map(MinimalFailure::tolerated).orElse(0);
+    this.tolerated = model.smallestLoss().map(MinimalFailure::toleratedFailures).orElse(0);
   }
 
   /**
    * Returns the sets of pods that lose their disks once they are down together. The plan is
    * computed once.
    */
-  List<List<String>> sets() {
+  List<List<String>> plannedPodSets() {
     if (planned.isEmpty() && isWanted) {
       guarantees.written().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
           // Skip guarantees in which each failure affects one pod, because any pods can test those.
           .filter(each -> affectedPods(each).size() > each.failures())
           .forEach(each -> planned.add(affectedPods(each)));
-      context.recorder().replicas().values().stream().limit(1).forEach(each -> plan(each.all()));
+      context.recorder().replicas().values().stream()
+          .limit(1)
+          .forEach(each -> planDiskLoss(each.all()));
       // Prefer the active controller, which is killed anyway.
-      plan(model.voters().stream()
+      planDiskLoss(model.voters().stream()
           .sorted(Comparator.comparing(each -> !each.equals(context.recorder().leader())))
           .toList());
     }
@@ -67,7 +69,7 @@ final class LostDisks {
   /**
    * Plans the loss of the tolerated number of disks among the given pods, unless already planned.
    */
-  private void plan(List<String> pods) {
+  private void planDiskLoss(List<String> pods) {
     List<String> chosen = new ArrayList<>();
     for (String pod : pods) {
       if (chosen.size() < Math.min(tolerated, pods.size() - 1)) {
@@ -92,21 +94,22 @@ final class LostDisks {
   List<String> restartPods(Step step, List<PodHandle> away)
       throws LocalException, InterruptedException {
     List<String> names = away.stream().map(PodHandle::name).toList();
-    List<String> lost = sets().stream()
+    List<String> lost = plannedPodSets().stream()
         .filter(set -> names.containsAll(set)
             && losses.stream().noneMatch(loss -> loss.pods().containsAll(set)))
         .findFirst()
         .orElse(List.of());
     if (!lost.isEmpty()) {
-      context.reportAction(step, event(lost));
+      context.reportAction(step, describeDiskLoss(lost));
     }
     List<String> refused = restartPods(context, step, away, lost);
     if (!lost.isEmpty()) {
-      String howBack = "; " + RehearsalContext.phrase(refused, " formatted its", " formatted their")
-          + " disk once reformat in kafka.yaml allowed it";
+      String howBack =
+          "; " + RehearsalContext.joinNames(refused, " formatted its", " formatted their")
+              + " disk once reformat in kafka.yaml allowed it";
       losses.add(new Loss(lost, refused.isEmpty() ? "" : howBack));
     }
-    return refusals(context, lost);
+    return formatRefusalMessages(context, lost);
   }
 
   /**
@@ -122,7 +125,7 @@ final class LostDisks {
       context.pod(pod).loseDisks();
     }
     List<String> names = away.stream().map(PodHandle::name).toList();
-    context.reportAction(step, RehearsalContext.phrase(names, " comes back", " come back"));
+    context.reportAction(step, RehearsalContext.joinNames(names, " comes back", " come back"));
     context.supervisor().start(away);
     List<String> refused = lost.stream()
         .filter(pod -> context.supervisor().refusal(context.pod(pod)).isPresent())
@@ -142,7 +145,7 @@ final class LostDisks {
   }
 
   /** Returns a message for each pod whose format step refused to format. */
-  static List<String> refusals(RehearsalContext context, List<String> pods) {
+  static List<String> formatRefusalMessages(RehearsalContext context, List<String> pods) {
     return pods.stream()
         .flatMap(pod -> context.supervisor().refusal(context.pod(pod)).stream()
             .map(words -> pod + " does not start: " + words))
@@ -150,7 +153,7 @@ final class LostDisks {
   }
 
   /** Empties a pod's disks during its replacement if its volumes are ephemeral. */
-  void replace(PodHandle pod) throws LocalException {
+  void emptyEphemeralDisks(PodHandle pod) throws LocalException {
     boolean isVolatile =
         pod.node().logDirectories().stream().anyMatch(directory -> !directory.isPersistent());
     if (isVolatile) {
@@ -164,7 +167,7 @@ final class LostDisks {
    * Predicts whether all acknowledged records survive the rehearsal. Returns empty if the
    * availability model has no result.
    */
-  Optional<Boolean> expected() {
+  Optional<Boolean> predictRecordsSurvive() {
     Optional<Boolean> isKept = model.keepsAcknowledgedRecords();
     return !isAnyReplaced || isKept.isEmpty()
         ? isKept
@@ -177,7 +180,7 @@ final class LostDisks {
    */
   private List<String> affectedPods(Guarantee guarantee) {
     List<String> pods = model
-        .smallest(guarantee)
+        .smallestFailure(guarantee)
         .filter(each -> each.size() > guarantee.failures())
         .map(each -> model.podsToKill(guarantee))
         .orElse(List.of());
@@ -219,24 +222,25 @@ final class LostDisks {
       List<String> pods, Optional<Boolean> expected, Optional<Boolean> observed, String figure) {
     return new Prediction(
         Promise.DURABILITY,
-        event(pods),
+        describeDiskLoss(pods),
         pods,
-        guarantees.covering(Promise.DURABILITY, pods, model),
+        guarantees.findCoveringGuarantee(Promise.DURABILITY, pods, model),
         expected,
         observed,
         figure);
   }
 
-  static String event(List<String> pods) {
-    return RehearsalContext.phrase(pods, " loses its disk", " lose their disks");
+  static String describeDiskLoss(List<String> pods) {
+    return RehearsalContext.joinNames(pods, " loses its disk", " lose their disks");
   }
 
   /** Describes each durability guarantee that no disk loss has tested. */
-  List<String> untested() {
+  List<String> untestedGuarantees() {
     return guarantees.written().stream()
         .filter(each -> each.promise() == Promise.DURABILITY)
         .filter(each -> losses.stream().noneMatch(loss -> coversGuarantee(each, loss.pods())))
-        .map(each -> "the guarantee %s: %s".formatted(Guarantees.text(each), why(each)))
+        .map(each ->
+            "the guarantee %s: %s".formatted(Guarantees.describe(each), reasonNotTested(each)))
         .toList();
   }
 
@@ -247,8 +251,8 @@ final class LostDisks {
         : lost.size() >= guarantee.failures();
   }
 
-  private String why(Guarantee guarantee) {
-    Optional<MinimalFailure> smallest = model.smallest(guarantee);
+  private String reasonNotTested(Guarantee guarantee) {
+    Optional<MinimalFailure> smallest = model.smallestFailure(guarantee);
     if (smallest.isPresent() && smallest.get().size() <= guarantee.failures()) {
       return "according to the model it does not hold, so only the disks step tests it";
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.manifests.Guarantee.Promise;
@@ -60,8 +60,8 @@ final class Outage {
   void poll() {
     end = context.now();
     wereAllBrokersDown |= context.brokers().stream().noneMatch(context.supervisor()::isReady);
-    unwritten = context.ledger().unwritten(begin);
-    unread = context.ledger().unread(begin);
+    unwritten = context.ledger().partitionsNotWrittenSince(begin);
+    unread = context.ledger().partitionsNotReadSince(begin);
     if (unwritten.isEmpty()) {
       held.putIfAbsent(Promise.WRITES, end);
     }
@@ -94,7 +94,7 @@ final class Outage {
   void watch(long enough, long most)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     do {
-      context.tick();
+      context.sleepAndSupervise();
       poll();
     } while (!isConclusive(enough) && length() < most);
   }
@@ -123,18 +123,18 @@ final class Outage {
     Long at = held.get(promise);
     if (promise == Promise.CONTROL) {
       return at == null
-          ? "no topic could be created in " + seconds(length())
-          : "a topic was created after " + seconds(at - begin);
+          ? "no topic could be created in " + formatSeconds(length())
+          : "a topic was created after " + formatSeconds(at - begin);
     }
     boolean isWrites = promise == Promise.WRITES;
     if (at != null) {
       return "every partition %s after %s"
-          .formatted(isWrites ? "acknowledged" : "was read", seconds(at - begin));
+          .formatted(isWrites ? "acknowledged" : "was read", formatSeconds(at - begin));
     }
     return "%s %s in %s"
         .formatted(
-            RehearsalContext.phrase(isWrites ? unwritten : unread),
+            RehearsalContext.joinNames(isWrites ? unwritten : unread),
             isWrites ? "acknowledged nothing" : "could not be read",
-            seconds(length()));
+            formatSeconds(length()));
   }
 }

@@ -31,7 +31,7 @@ final class PodLog {
 
   /** Returns an explanation for each known message in a log; empty if the log is unreadable. */
   static List<String> explanations(Path log) {
-    String end = LogText.last(log, END);
+    String end = LogText.readTail(log, END);
     return ALL.stream()
         .filter(known -> end.contains(known.words()))
         .map(Known::meaning)

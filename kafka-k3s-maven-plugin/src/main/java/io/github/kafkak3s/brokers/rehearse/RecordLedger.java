@@ -27,7 +27,7 @@ final class RecordLedger {
       return to - from;
     }
 
-    Gap longer(Gap other) {
+    Gap longerOf(Gap other) {
       return other.length() > length() ? other : this;
     }
   }
@@ -63,24 +63,24 @@ final class RecordLedger {
 
   synchronized void acknowledged(String partition, int number, long sentAt, long at) {
     PartitionState account = of(partition);
-    longest = longest.longer(account.gap(partition, at));
+    longest = longest.longerOf(account.gap(partition, at));
     account.waiting.remove((long) number);
     account.lastAnswer = at;
     account.acknowledged.set(number);
     account.written = Math.max(account.written, sentAt);
-    bucket(at, 1, at - sentAt, 0);
+    addToLatencyBucket(at, 1, at - sentAt, 0);
   }
 
   synchronized void failed(String partition, int number, long at, String why) {
     lastFailure = why;
     PartitionState account = of(partition);
-    longest = longest.longer(account.gap(partition, at));
+    longest = longest.longerOf(account.gap(partition, at));
     account.waiting.remove((long) number);
     account.failed++;
-    bucket(at, 0, 0, 1);
+    addToLatencyBucket(at, 0, 0, 1);
   }
 
-  private void bucket(long at, int count, long latency, int failed) {
+  private void addToLatencyBucket(long at, int count, long latency, int failed) {
     long start = at / BUCKET * BUCKET;
     buckets.merge(
         start,
@@ -120,14 +120,14 @@ final class RecordLedger {
   }
 
   /** Returns the partitions with no acknowledged record sent since the given time. */
-  synchronized List<String> unwritten(long since) {
+  synchronized List<String> partitionsNotWrittenSince(long since) {
     return ledger.keySet().stream()
         .filter(partition -> ledger.get(partition).written < since)
         .toList();
   }
 
   /** Returns the partitions with no successful read since the given time. */
-  synchronized List<String> unread(long since) {
+  synchronized List<String> partitionsNotReadSince(long since) {
     return ledger.keySet().stream()
         .filter(partition -> ledger.get(partition).found < since)
         .toList();
@@ -139,7 +139,7 @@ final class RecordLedger {
   }
 
   /** Returns the number of partitions that receive traffic. */
-  synchronized int partitions() {
+  synchronized int partitionCount() {
     return ledger.size();
   }
 
@@ -147,9 +147,9 @@ final class RecordLedger {
    * Returns the longest interval since the previous call in which a partition had pending records
    * but acknowledged none. An interval that is still ongoing is counted from its start.
    */
-  synchronized Gap nextGap(long now) {
+  synchronized Gap takeLongestGap(long now) {
     Gap gap = longestGap(now);
-    total = total.longer(gap);
+    total = total.longerOf(gap);
     longest = Gap.NONE;
     return gap;
   }
@@ -157,13 +157,13 @@ final class RecordLedger {
   private Gap longestGap(long now) {
     Gap gap = longest;
     for (Map.Entry<String, PartitionState> each : ledger.entrySet()) {
-      gap = gap.longer(each.getValue().gap(each.getKey(), now));
+      gap = gap.longerOf(each.getValue().gap(each.getKey(), now));
     }
     return gap;
   }
 
   /** Returns the number of acknowledged records missing from the full read, by partition. */
-  synchronized Map<String, Integer> lost() {
+  synchronized Map<String, Integer> lostRecordsByPartition() {
     Map<String, Integer> lost = new TreeMap<>();
     ledger.forEach((partition, account) -> {
       BitSet missing = (BitSet) account.acknowledged.clone();
@@ -176,7 +176,7 @@ final class RecordLedger {
   }
 
   synchronized Rehearsal.Traffic traffic(long now) {
-    Gap gap = total.longer(longestGap(now));
+    Gap gap = total.longerOf(longestGap(now));
     long sent = 0;
     long acknowledged = 0;
     long failed = 0;
@@ -189,7 +189,8 @@ final class RecordLedger {
       failed += each.failed;
       read += all.cardinality();
     }
-    long lost = lost().values().stream().mapToLong(Integer::longValue).sum();
+    long lost =
+        lostRecordsByPartition().values().stream().mapToLong(Integer::longValue).sum();
     return new Rehearsal.Traffic(sent, acknowledged, failed, read, lost, gap.length(), gap.from());
   }
 

@@ -24,12 +24,13 @@ interface RehearsalClients {
    *
    * @param timeout how long the client keeps retrying, in ms
    */
-  CompletableFuture<List<List<String>>> ask(long timeout, String verb, List<String> arguments);
+  CompletableFuture<List<List<String>>> sendRequest(
+      long timeout, String verb, List<String> arguments);
 
   /**
    * Checks that the client process is running.
    *
    * @throws LocalException if the process has exited
    */
-  default void check() throws LocalException {}
+  default void requireRunning() throws LocalException {}
 }

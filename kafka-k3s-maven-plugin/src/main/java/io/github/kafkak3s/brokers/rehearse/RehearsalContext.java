@@ -66,7 +66,9 @@ record RehearsalContext(
         cluster,
         pods,
         new PodSupervisor(
-            pods, clock::now, (pod, state, time) -> recorder.state(pod.name(), state, time)),
+            pods,
+            clock::now,
+            (pod, state, time) -> recorder.recordPodState(pod.name(), state, time)),
         client,
         ledger,
         recorder,
@@ -105,7 +107,7 @@ record RehearsalContext(
 
   /** Reports an action and marks it in the timeline. */
   void reportAction(Step step, String text) {
-    recorder.mark(text, clock.now());
+    recorder.recordAction(text, clock.now());
     reportProgress(step, text);
   }
 
@@ -119,21 +121,21 @@ record RehearsalContext(
    *
    * @throws RehearsalClients.RequestFailedException if the request failed or timed out
    */
-  List<List<String>> ask(long timeout, String verb, String... arguments)
+  List<List<String>> sendAndAwaitResponse(long timeout, String verb, String... arguments)
       throws RehearsalClients.RequestFailedException, RehearsalTimeoutException, LocalException,
           InterruptedException {
     CompletableFuture<List<List<String>>> answer = send(timeout, verb, arguments);
     // The client enforces the timeout itself. Wait longer in case the machine is busy.
     await(2 * timeout + 5_000, answer::isDone);
-    return answer(answer);
+    return responseOf(answer);
   }
 
   CompletableFuture<List<List<String>>> send(long timeout, String verb, String... arguments) {
-    return client.ask(timeout, verb, List.of(arguments));
+    return client.sendRequest(timeout, verb, List.of(arguments));
   }
 
   /** Returns the response of a completed request, or throws if it failed or is still pending. */
-  static List<List<String>> answer(CompletableFuture<List<List<String>>> answer)
+  static List<List<String>> responseOf(CompletableFuture<List<List<String>>> answer)
       throws RehearsalClients.RequestFailedException, InterruptedException {
     if (!answer.isDone()) {
       throw new RehearsalClients.RequestFailedException("no answer in time");
@@ -157,7 +159,7 @@ record RehearsalContext(
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     long end = now() + bound;
     do {
-      tick();
+      sleepAndSupervise();
       if (done.getAsBoolean()) {
         return true;
       }
@@ -166,9 +168,9 @@ record RehearsalContext(
   }
 
   /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
-  void tick() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  void sleepAndSupervise() throws RehearsalTimeoutException, LocalException, InterruptedException {
     clock.sleep(TICK);
-    client.check();
+    client.requireRunning();
     supervisor.restartAndPoll();
     if (now() > limit) {
       throw new RehearsalTimeoutException();
@@ -197,16 +199,16 @@ record RehearsalContext(
         .map(Map.Entry::getKey)
         .toList();
     return names.isEmpty()
-        ? "not every replica of " + phrase(partitions) + " is in sync"
-        : phrase(names, " is", " are") + " not ready";
+        ? "not every replica of " + joinNames(partitions) + " is in sync"
+        : joinNames(names, " is", " are") + " not ready";
   }
 
-  static String phrase(List<String> names) {
-    return MinimalFailure.phrase(names);
+  static String joinNames(List<String> names) {
+    return MinimalFailure.joinNames(names);
   }
 
   /** Joins names into a phrase and appends the singular or plural suffix. */
-  static String phrase(List<String> names, String ofOne, String ofSeveral) {
-    return phrase(names) + (names.size() == 1 ? ofOne : ofSeveral);
+  static String joinNames(List<String> names, String ofOne, String ofSeveral) {
+    return joinNames(names) + (names.size() == 1 ? ofOne : ofSeveral);
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.local.LocalCluster;
@@ -90,14 +90,14 @@ public final class RehearsalRun {
           settings,
           () -> Provisioner.start(bundle, local));
       run.run();
-      return run.rehearsal(local.replacements(), local.leftOut());
+      return run.buildResult(local.replacements(), local.leftOut());
     }
   }
 
   void run() throws LocalException, InterruptedException {
     for (Step step : Step.values()) {
       if (settings.steps().contains(step)) {
-        StepResult result = result(step, context.now());
+        StepResult result = runOrSkipStep(step, context.now());
         results.add(result);
         boolean isTried = result.outcome() != Outcome.SKIPPED;
         context.progress().onProgress(step.word() + ": " + result.summary(), isTried);
@@ -105,7 +105,8 @@ public final class RehearsalRun {
     }
   }
 
-  private StepResult result(Step step, long from) throws LocalException, InterruptedException {
+  private StepResult runOrSkipStep(Step step, long from)
+      throws LocalException, InterruptedException {
     if (from > settings.limit().toMillis()) {
       // Only the first step that was not run reports the timeout.
       boolean isFirst = results.stream().noneMatch(each -> each.outcome() == Outcome.UNFINISHED);
@@ -120,10 +121,10 @@ public final class RehearsalRun {
   }
 
   private StepResult runStep(Step step, long from) throws LocalException, InterruptedException {
-    context.recorder().mark(step.word(), from);
+    context.recorder().recordAction(step.word(), from);
     try {
       StepActions.Result result = actionsFor(step).run();
-      List<String> problems = context.recorder().nextProblems();
+      List<String> problems = context.recorder().takeClientErrors();
       List<String> details = new ArrayList<>(result.details());
       details.addAll(problems);
       Outcome outcome = result.hasPassed() && problems.isEmpty() ? Outcome.PASSED : Outcome.FAILED;
@@ -134,7 +135,8 @@ public final class RehearsalRun {
           from,
           context.now(),
           Outcome.UNFINISHED,
-          "not finished within the time limit of " + seconds(settings.limit().toMillis()),
+          "not finished within the time limit of "
+              + formatSeconds(settings.limit().toMillis()),
           context.supervisor().areReady(context.pods())
               ? List.of()
               : List.of(context.describeUnhealthy()));
@@ -150,19 +152,21 @@ public final class RehearsalRun {
         List<String> next = settings.steps().contains(Step.LIMITS)
             ? failureSets(true).stream().findFirst().orElse(List.of())
             : List.of();
-        yield failures(step, FailureSets.singles(context, next), next);
+        yield createFailureStep(step, FailureSets.singlePodSets(context, next), next);
       }
-      case LIMITS -> failures(step, failureSets(settings.steps().contains(Step.KILL)), List.of());
+      case LIMITS ->
+        createFailureStep(step, failureSets(settings.steps().contains(Step.KILL)), List.of());
       case DISKS -> new DiskLoss(context, model, guarantees);
       case VERIFY -> new Verification(context, disks, settings.steps().contains(Step.DISKS));
     };
   }
 
   private List<List<String>> failureSets(boolean areSinglesDone) {
-    return FailureSets.of(context, model, guarantees.written(), disks.sets(), areSinglesDone);
+    return FailureSets.of(
+        context, model, guarantees.written(), disks.plannedPodSets(), areSinglesDone);
   }
 
-  private StepActions failures(Step step, List<List<String>> sets, List<String> next) {
+  private StepActions createFailureStep(Step step, List<List<String>> sets, List<String> next) {
     return new Failures(context, step, model, guarantees, disks, sets, next);
   }
 
@@ -171,17 +175,17 @@ public final class RehearsalRun {
       return Optional.of("not tried, because the cluster did not form");
     }
     boolean needsTraffic = step != Step.FORM && step != Step.TOPICS;
-    if (needsTraffic && context.ledger().partitions() == 0) {
+    if (needsTraffic && context.ledger().partitionCount() == 0) {
       return Optional.of("not tried, because nothing could be written");
     }
-    if (step == Step.DISKS && model.majority().isEmpty()) {
+    if (step == Step.DISKS && model.majorityOfVoters().isEmpty()) {
       return Optional.of("not tried, because the voters are not known");
     }
     // Not every pod has to be ready, because pods that were killed on purpose may stay down for the
     // next failure scenario.
     List<PodHandle> needed = switch (step) {
       case ROLL, KILL, DISKS -> context.pods();
-      case LIMITS -> context.supervisor().wanted();
+      case LIMITS -> context.supervisor().podsThatShouldRun();
       case FORM, TOPICS, VERIFY -> List.of();
     };
     return context.supervisor().areReady(needed)
@@ -190,14 +194,14 @@ public final class RehearsalRun {
   }
 
   /** Builds the result of the rehearsal. */
-  Rehearsal rehearsal(List<LocalChange> replacements, List<String> leftOut) {
+  Rehearsal buildResult(List<LocalChange> replacements, List<String> leftOut) {
     KafkaCluster cluster = context.cluster();
     List<LocalChange> allReplacements = new ArrayList<>(replacements);
     allReplacements.addAll(context.replacements());
     List<String> allLeftOut = new ArrayList<>(leftOut);
     allLeftOut.addAll(context.leftOut());
-    allLeftOut.addAll(guarantees.untested(model));
-    allLeftOut.addAll(disks.untested());
+    allLeftOut.addAll(guarantees.untestedGuarantees(model));
+    allLeftOut.addAll(disks.untestedGuarantees());
     if (cluster.release().has(Threshold.SHARE_GROUPS)) {
       allLeftOut.add("share groups: only the replicas of their topic are tested");
     }
@@ -205,7 +209,7 @@ public final class RehearsalRun {
         cluster.workloads().get(0).object().file(),
         cluster.name(),
         cluster.release().version(),
-        context.pods().stream().map(RehearsalRun::actor).toList(),
+        context.pods().stream().map(RehearsalRun::toPodInfo).toList(),
         results,
         context.predictions(),
         context.ledger().traffic(context.now()),
@@ -214,12 +218,12 @@ public final class RehearsalRun {
         allLeftOut);
   }
 
-  private static Rehearsal.PodInfo actor(PodHandle pod) {
+  private static Rehearsal.PodInfo toPodInfo(PodHandle pod) {
     KafkaNode node = pod.node();
     return new Rehearsal.PodInfo(
         pod.name(),
         pod.id(),
-        node.roles().stream().map(Role::word).sorted().toList(),
+        node.roles().stream().map(Role::configValue).sorted().toList(),
         node.workload().object().kind() + "/" + node.workload().object().name());
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.local.PodHandle;
@@ -52,7 +52,8 @@ final class RollingRestart implements StepActions {
       left = new ArrayList<>(pods);
       Collections.reverse(left);
       atOnce = RollingUpdate.podsAtOnce(workload);
-      minReady = millis(workload.object().node().textAt("spec", "minReadySeconds"), 0);
+      minReady =
+          parseSecondsAsMillis(workload.object().node().textAt("spec", "minReadySeconds"), 0);
     }
 
     private boolean isDone() {
@@ -72,8 +73,8 @@ final class RollingRestart implements StepActions {
       this.since = since;
     }
 
-    private long grace() {
-      return millis(
+    private long gracePeriodMillis() {
+      return parseSecondsAsMillis(
           pod.node().workload().podSpec().textAt("terminationGracePeriodSeconds"), GRACE_SECONDS);
     }
 
@@ -93,17 +94,17 @@ final class RollingRestart implements StepActions {
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }
 
-  private Optional<Boolean> expected(Promise promise) {
+  private Optional<Boolean> predictHolds(Promise promise) {
     return model.holdsDuringRollingUpdate(promise, context.brokers().size());
   }
 
   @Override
   public Result run() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.workloads().forEach(this::add);
-    context.ledger().nextGap(context.now());
+    context.workloads().forEach(this::addRollout);
+    context.ledger().takeLongestGap(context.now());
     long begin = context.now();
     while (lanes.stream().anyMatch(lane -> !lane.isDone()) && details.isEmpty()) {
-      context.tick();
+      context.sleepAndSupervise();
       for (WorkloadRollout lane : lanes) {
         advance(lane);
       }
@@ -111,14 +112,14 @@ final class RollingRestart implements StepActions {
     if (!context.awaitHealthy()) {
       details.add(context.describeUnhealthy());
     }
-    RecordLedger.Gap gap = context.ledger().nextGap(context.now());
+    RecordLedger.Gap gap = context.ledger().takeLongestGap(context.now());
     recordPredictions(gap);
     String figure = "%s of %s pods replaced in %s, longest wait for an acknowledgement %s"
         .formatted(
             turns.stream().filter(turn -> turn.phase == Phase.DONE).count(),
             context.pods().size(),
-            seconds(context.now() - begin),
-            seconds(gap.length()));
+            formatSeconds(context.now() - begin),
+            formatSeconds(gap.length()));
     boolean hasPassed = details.isEmpty();
     if (isTogether && outages().anyMatch(each -> !each.holds(Promise.WRITES))) {
       details.add(
@@ -132,7 +133,7 @@ final class RollingRestart implements StepActions {
     return turns.stream().map(turn -> turn.outage).filter(each -> each != null);
   }
 
-  private void add(Workload workload, List<PodHandle> pods) {
+  private void addRollout(Workload workload, List<PodHandle> pods) {
     WorkloadRollout lane = new WorkloadRollout(workload, pods);
     String name = workload.object().kind() + "/" + workload.object().name();
     List<String> names = pods.stream().map(PodHandle::name).toList();
@@ -156,12 +157,12 @@ final class RollingRestart implements StepActions {
         .ifPresent(probe -> context.recordDifference(
             names,
             "readinessProbe.periodSeconds",
-            Integer.toString(probe.number("periodSeconds")),
+            Integer.toString(probe.numericField("periodSeconds")),
             "less than 1",
             "the rehearsal notices at once that a pod is ready"));
   }
 
-  private static long millis(String seconds, int otherwise) {
+  private static long parseSecondsAsMillis(String seconds, int otherwise) {
     return 1_000L * (seconds.matches("[0-9]{1,6}") ? Integer.parseInt(seconds) : otherwise);
   }
 
@@ -185,20 +186,20 @@ final class RollingRestart implements StepActions {
     long length = now - turn.since;
     switch (turn.phase) {
       case ENDING -> {
-        if (turn.pod.state() == State.DOWN || length > turn.grace()) {
+        if (turn.pod.state() == State.DOWN || length > turn.gracePeriodMillis()) {
           if (turn.pod.state() != State.DOWN) {
             context.reportAction(
                 Step.ROLL, turn.pod.name() + " is killed: its grace period is over");
             context.supervisor().kill(List.of(turn.pod));
           }
-          turn.outage = new Outage(context, List.of(turn.pod.name()), this::expected);
+          turn.outage = new Outage(context, List.of(turn.pod.name()), this::predictHolds);
           turn.enter(Phase.AWAY, now);
         }
       }
       case AWAY -> {
         turn.outage.poll();
         if (turn.outage.isConclusive(OBSERVATION_MILLIS) || length > MAX_DOWN) {
-          disks.replace(turn.pod);
+          disks.emptyEphemeralDisks(turn.pod);
           context.reportAction(Step.ROLL, turn.pod.name() + " starts again");
           context.supervisor().start(List.of(turn.pod));
           turn.enter(Phase.STARTING, now);
@@ -209,7 +210,7 @@ final class RollingRestart implements StepActions {
           turn.enter(Phase.SETTLING, now);
         } else if (length > RehearsalContext.START_TIMEOUT) {
           details.add("%s is not ready %s after its start%s"
-              .formatted(turn.pod.name(), seconds(length), errorSuffix(turn.pod)));
+              .formatted(turn.pod.name(), formatSeconds(length), errorSuffix(turn.pod)));
         }
       }
       case SETTLING -> {
@@ -239,19 +240,20 @@ final class RollingRestart implements StepActions {
           lanes.size() > 1 ? "an update of all workloads at once" : "an update",
           List.of(),
           isPromised && promise == Promise.WRITES ? Optional.of(Guarantees.ROLL) : Optional.empty(),
-          expected(promise),
+          predictHolds(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
-          seen.isEmpty() ? "no broker was left to ask" : figure(promise, worst, gap));
+          seen.isEmpty() ? "no broker was left to ask" : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);
       if (claim.isBroken()) {
-        details.add(promise.word() + " stopped while "
+        details.add(promise.displayName() + " stopped while "
             + worst.orElseThrow().away().get(0) + " was replaced: " + claim.figure());
       }
     }
   }
 
-  private static String figure(Promise promise, Optional<Outage> worst, RecordLedger.Gap gap) {
-    String stall = "longest wait for an acknowledgement " + seconds(gap.length());
+  private static String describeMeasurement(
+      Promise promise, Optional<Outage> worst, RecordLedger.Gap gap) {
+    String stall = "longest wait for an acknowledgement " + formatSeconds(gap.length());
     return worst
         .map(each -> "while %s was down, %s%s"
             .formatted(

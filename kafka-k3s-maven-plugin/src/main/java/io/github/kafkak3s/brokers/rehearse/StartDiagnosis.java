@@ -46,7 +46,7 @@ final class StartDiagnosis {
     byId.forEach((id, pods) -> {
       if (pods.size() > 1) {
         sentences.add("%s %s have the node id %s: only one of them can be in the cluster"
-            .formatted(RehearsalContext.phrase(pods), pods.size() == 2 ? "both" : "all", id));
+            .formatted(RehearsalContext.joinNames(pods), pods.size() == 2 ? "both" : "all", id));
       }
     });
   }
@@ -62,8 +62,8 @@ final class StartDiagnosis {
     if (byVoters.size() > 1) {
       sentences.add("the nodes do not agree on the voters: "
           + byVoters.entrySet().stream()
-              .map(each -> RehearsalContext.phrase(each.getValue(), " has ", " have ")
-                  + numbers(each.getKey()))
+              .map(each -> RehearsalContext.joinNames(each.getValue(), " has ", " have ")
+                  + joinSorted(each.getKey()))
               .collect(Collectors.joining(", ")));
     }
     Set<Integer> controllers = new TreeSet<>();
@@ -72,11 +72,12 @@ final class StartDiagnosis {
         .forEach(pod -> controllers.add(pod.id()));
     if (census.leader() >= 0 && !census.voters().keySet().equals(controllers)) {
       sentences.add("the quorum that node %s leads has the voters %s, and the controllers are %s"
-          .formatted(census.leader(), numbers(census.voters().keySet()), numbers(controllers)));
+          .formatted(
+              census.leader(), joinSorted(census.voters().keySet()), joinSorted(controllers)));
     }
   }
 
-  private static String numbers(Collection<Integer> numbers) {
+  private static String joinSorted(Collection<Integer> numbers) {
     return new TreeSet<>(numbers).stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
@@ -85,17 +86,17 @@ final class StartDiagnosis {
       sentences.add("no broker reports a quorum with a leader: " + census.refusal());
     } else if (!census.votersThatNeverFetched().isEmpty()) {
       sentences.add("node %s leads the quorum, but these voters have never fetched from it: %s"
-          .formatted(census.leader(), numbers(census.votersThatNeverFetched())));
+          .formatted(census.leader(), joinSorted(census.votersThatNeverFetched())));
     }
   }
 
   private void checkBrokers() {
-    List<Integer> missing = census.missing(context.brokers());
+    List<Integer> missing = census.missingBrokerIds(context.brokers());
     if (!missing.isEmpty()) {
       sentences.add("brokers that are registered and ready: %s; missing: %s"
           .formatted(
-              census.brokers().isEmpty() ? "none" : numbers(census.brokers().keySet()),
-              numbers(missing)));
+              census.brokers().isEmpty() ? "none" : joinSorted(census.brokers().keySet()),
+              joinSorted(missing)));
     }
     census.brokers().forEach((id, problem) -> {
       if (!problem.isEmpty()) {
@@ -115,11 +116,11 @@ final class StartDiagnosis {
     String state;
     if (refusal.isPresent()) {
       state = "is not started, because its disk is not formatted: " + refusal.get();
-    } else if (!supervisor.wanted().contains(pod)) {
+    } else if (!supervisor.podsThatShouldRun().contains(pod)) {
       state = "was not started, because it waits for the pod before it";
-    } else if (supervisor.exited().contains(pod)) {
+    } else if (supervisor.failedPods().contains(pod)) {
       List<Integer> exits = supervisor.exitCodes(pod);
-      state = "exited by itself " + times(exits.size()) + ", with exit code "
+      state = "exited by itself " + formatTimes(exits.size()) + ", with exit code "
           + exits.stream().distinct().map(String::valueOf).collect(Collectors.joining(" and "));
     } else {
       state = isReady ? "runs" : "runs, but is not ready";
@@ -132,7 +133,7 @@ final class StartDiagnosis {
         pod.name() + " " + state + (words.isEmpty() ? "" : "; " + String.join("; ", words)));
   }
 
-  private static String times(int count) {
+  private static String formatTimes(int count) {
     return count == 1 ? "once" : count + " times";
   }
 }

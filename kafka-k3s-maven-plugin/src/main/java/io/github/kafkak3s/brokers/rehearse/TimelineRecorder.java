@@ -47,7 +47,7 @@ final class TimelineRecorder {
   }
 
   /** Records the state of a pod. */
-  synchronized void state(String pod, String state, long at) {
+  synchronized void recordPodState(String pod, String state, long at) {
     List<Span> known = spans.get(pod);
     Span last = known.isEmpty() ? new Span(pod, 0, at, "down") : known.get(known.size() - 1);
     if (known.isEmpty()) {
@@ -85,13 +85,15 @@ final class TimelineRecorder {
   /**
    * Records a partition's leader, replicas and in-sync replicas. The lists are comma-separated IDs.
    */
-  synchronized void partition(String partition, int leader, String all, String inSync, long at) {
-    Replicas seen = new Replicas(leader < 0 ? "" : names.apply(leader), pods(all), pods(inSync));
+  synchronized void recordPartitionState(
+      String partition, int leader, String all, String inSync, long at) {
+    Replicas seen =
+        new Replicas(leader < 0 ? "" : names.apply(leader), podNamesOf(all), podNamesOf(inSync));
     replicas.put(partition, seen);
     partitions.add(new Partition(at, partition, seen.leader(), seen.inSync()));
   }
 
-  private List<String> pods(String ids) {
+  private List<String> podNamesOf(String ids) {
     return ids.isEmpty()
         ? List.of()
         : Arrays.stream(ids.split(","))
@@ -105,19 +107,19 @@ final class TimelineRecorder {
   }
 
   /** Records an error in the test clients themselves. */
-  synchronized void problem(String text) {
+  synchronized void recordClientError(String text) {
     problems.add(text);
   }
 
   /** Returns and clears the client errors recorded since the previous call. */
-  synchronized List<String> nextProblems() {
+  synchronized List<String> takeClientErrors() {
     List<String> next = List.copyOf(problems);
     problems.clear();
     return next;
   }
 
   /** Records an action of the rehearsal. */
-  synchronized void mark(String text, long at) {
+  synchronized void recordAction(String text, long at) {
     marks.add(new Mark(at, text));
   }
 

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.counted;
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.countWithNoun;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.brokers.rehearse.RehearsalContext.Topic;
@@ -53,7 +53,7 @@ final class TopicSetup implements StepActions {
     }
 
     String description() {
-      return counted(replicas, "replica") + ", min.insync.replicas " + minIsr;
+      return countWithNoun(replicas, "replica") + ", min.insync.replicas " + minIsr;
     }
   }
 
@@ -68,7 +68,7 @@ final class TopicSetup implements StepActions {
     for (Topics each : settings.orElse(List.of())) {
       // Do not retry the default settings if they have already failed.
       boolean isTried = context.topics().isEmpty() && each.name().equals(Topics.DEFAULT);
-      if (!isTried && !isMade(each)) {
+      if (!isTried && !hasTopicWithSettings(each)) {
         createTopicLike(each);
       }
     }
@@ -76,11 +76,12 @@ final class TopicSetup implements StepActions {
       return new Result(false, "no topic could be created", details);
     }
     List<InternalTopicCheck> uses = startInternalTopicChecks();
-    begin();
-    finish(uses);
+    startTraffic();
+    awaitInternalTopicChecks(uses);
     DeniedClients refusals = new DeniedClients(context);
-    details.addAll(refusals.failures(context.topics().keySet().iterator().next()));
-    String what = counted(made, "topic") + " with " + counted(partitions(), "partition")
+    details.addAll(
+        refusals.findUnexpectedResults(context.topics().keySet().iterator().next()));
+    String what = countWithNoun(made, "topic") + " with " + countWithNoun(partitions(), "partition")
         + " written to and read, ";
     return new Result(
         details.isEmpty(),
@@ -106,10 +107,11 @@ final class TopicSetup implements StepActions {
         all -> all.stream().filter(each -> each.name().equals(Topics.DEFAULT)).findFirst());
     context.reportProgress(Step.TOPICS, "a topic is created with the cluster's defaults");
     try {
-      CreatedTopic topic = CreatedTopic.of(
-          context.ask(LONG_TIMEOUT, "create", TOPIC, partitionCount(), "-1").get(0));
-      keep(TOPIC, topic, model.map(Topics::minIsr).orElse(topic.minIsr()));
-      compare(topic, model);
+      CreatedTopic topic = CreatedTopic.of(context
+          .sendAndAwaitResponse(LONG_TIMEOUT, "create", TOPIC, partitionCount(), "-1")
+          .get(0));
+      registerTopic(TOPIC, topic, model.map(Topics::minIsr).orElse(topic.minIsr()));
+      compareWithConfigAndModel(topic, model);
     } catch (RehearsalClients.RequestFailedException e) {
       details.add("a topic with the cluster's defaults cannot be created: " + e.getMessage());
       recordPrediction(
@@ -120,15 +122,16 @@ final class TopicSetup implements StepActions {
     }
   }
 
-  private void compare(CreatedTopic topic, Optional<Topics> model) {
-    int factor = declared(FACTOR).map(Long::intValue).orElse(topic.replicas());
-    int least = Math.min(factor, declared(MIN_ISR).map(Long::intValue).orElse(topic.minIsr()));
+  private void compareWithConfigAndModel(CreatedTopic topic, Optional<Topics> model) {
+    int factor = explicitConfigValue(FACTOR).map(Long::intValue).orElse(topic.replicas());
+    int least =
+        Math.min(factor, explicitConfigValue(MIN_ISR).map(Long::intValue).orElse(topic.minIsr()));
     String figure = topic.description() + " (" + topic.source() + ")";
     boolean isAsWritten = topic.replicas() == factor && topic.minIsr() == least;
     if (!isAsWritten) {
       details.add(
           "the brokers' files give a topic %s replicas, min.insync.replicas %s, but it has %s: %s"
-              .formatted(factor, least, figure, why(topic, factor)));
+              .formatted(factor, least, figure, explainMismatch(topic, factor)));
     }
     recordPrediction(
         "a topic is created with the defaults",
@@ -148,7 +151,7 @@ final class TopicSetup implements StepActions {
         });
   }
 
-  private String why(CreatedTopic topic, int factor) {
+  private String explainMismatch(CreatedTopic topic, int factor) {
     return topic.replicas() != factor
         ? "for a topic that a client creates, the controllers' " + FACTOR + " applies"
         : "from Kafka 4.1 on, the controllers' " + MIN_ISR + " at the first start applies";
@@ -158,15 +161,15 @@ final class TopicSetup implements StepActions {
    * Returns the value that the brokers' config sets explicitly for a property. If no broker sets
    * it, returns the value from the controllers' config.
    */
-  private Optional<Long> declared(String option) {
+  private Optional<Long> explicitConfigValue(String option) {
     return Stream.concat(
             context.cluster().brokers().stream(), context.cluster().controllers().stream())
-        .filter(node -> node.declared().explicit(option).isPresent())
+        .filter(node -> node.declared().findExplicit(option).isPresent())
         .findFirst()
         .flatMap(node -> node.declared().number(option));
   }
 
-  private boolean isMade(Topics setting) {
+  private boolean hasTopicWithSettings(Topics setting) {
     return context.topics().values().stream()
         .anyMatch(
             each -> each.replicas() == setting.replicas() && each.minIsr() == setting.minIsr());
@@ -184,7 +187,7 @@ final class TopicSetup implements StepActions {
     try {
       String factor = Integer.toString(setting.replicas());
       CreatedTopic topic = CreatedTopic.of(context
-          .ask(
+          .sendAndAwaitResponse(
               LONG_TIMEOUT,
               "create",
               name,
@@ -192,16 +195,16 @@ final class TopicSetup implements StepActions {
               factor,
               MIN_ISR + "=" + setting.minIsr())
           .get(0));
-      keep(name, topic, setting.minIsr());
+      registerTopic(name, topic, setting.minIsr());
       recordPrediction(event, Optional.of(isPossible), true, topic.description());
     } catch (RehearsalClients.RequestFailedException e) {
       details.add("%s cannot be created with %s replicas on %s: %s"
-          .formatted(setting.name(), setting.replicas(), brokers(), e.getMessage()));
+          .formatted(setting.name(), setting.replicas(), describeBrokerCount(), e.getMessage()));
       recordPrediction(event, Optional.of(isPossible), false, e.getMessage());
     }
   }
 
-  private void keep(String name, CreatedTopic topic, int minIsr) {
+  private void registerTopic(String name, CreatedTopic topic, int minIsr) {
     made++;
     context.topics().put(name, new Topic(topic.partitions(), topic.replicas(), minIsr));
   }
@@ -234,24 +237,33 @@ final class TopicSetup implements StepActions {
       this.answer = context.send(timeout, verb, topic);
     }
 
-    private long factor() {
-      return context.cluster().brokers().get(0).declared().assumed().number(option);
+    private long replicationFactor() {
+      return context
+          .cluster()
+          .brokers()
+          .get(0)
+          .declared()
+          .toBrokerConfigWithDefaults()
+          .longValue(option);
     }
 
     private boolean isPossible() {
-      return factor() <= context.brokers().size();
+      return replicationFactor() <= context.brokers().size();
     }
 
-    private void judge() throws InterruptedException {
+    private void reportIfFailed() throws InterruptedException {
       try {
-        RehearsalContext.answer(answer);
+        RehearsalContext.responseOf(answer);
       } catch (RehearsalClients.RequestFailedException e) {
         details.add("%s in %s: %s%s"
             .formatted(
                 description,
-                seconds(timeout),
+                formatSeconds(timeout),
                 e.getMessage(),
-                isPossible() ? "" : "; %s=%s of %s".formatted(option, factor(), brokers())));
+                isPossible()
+                    ? ""
+                    : "; %s=%s of %s"
+                        .formatted(option, replicationFactor(), describeBrokerCount())));
       }
     }
   }
@@ -271,15 +283,16 @@ final class TopicSetup implements StepActions {
             topic));
   }
 
-  private String brokers() {
-    return counted(context.brokers().size(), "broker");
+  private String describeBrokerCount() {
+    return countWithNoun(context.brokers().size(), "broker");
   }
 
-  private void begin() throws RehearsalTimeoutException, LocalException, InterruptedException {
+  private void startTraffic()
+      throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.reportProgress(Step.TOPICS, "writing and reading begin");
     long begin = context.now();
     try {
-      context.ask(
+      context.sendAndAwaitResponse(
           LONG_TIMEOUT,
           "traffic",
           context.topics().entrySet().stream()
@@ -291,31 +304,31 @@ final class TopicSetup implements StepActions {
     }
     boolean goesOn = context.await(
         LONG_TIMEOUT,
-        () -> context.ledger().partitions() == partitions()
+        () -> context.ledger().partitionCount() == partitions()
             && context.recorder().replicas().size() == partitions()
-            && context.ledger().unwritten(begin).isEmpty()
-            && context.ledger().unread(begin).isEmpty());
+            && context.ledger().partitionsNotWrittenSince(begin).isEmpty()
+            && context.ledger().partitionsNotReadSince(begin).isEmpty());
     if (!goesOn) {
-      List<String> unwritten = context.ledger().unwritten(begin);
-      List<String> unread = context.ledger().unread(begin);
+      List<String> unwritten = context.ledger().partitionsNotWrittenSince(begin);
+      List<String> unread = context.ledger().partitionsNotReadSince(begin);
       details.add("with all pods running, in %s these partitions acknowledged nothing: %s;"
-              .formatted(seconds(context.now() - begin), names(unwritten))
-          + " these could not be read: " + names(unread)
+              .formatted(formatSeconds(context.now() - begin), joinOrNone(unwritten))
+          + " these could not be read: " + joinOrNone(unread)
           + (context.ledger().lastFailure().isEmpty()
               ? ""
               : "; the producer reports: " + context.ledger().lastFailure()));
     }
   }
 
-  private static String names(List<String> partitions) {
-    return partitions.isEmpty() ? "none" : RehearsalContext.phrase(partitions);
+  private static String joinOrNone(List<String> partitions) {
+    return partitions.isEmpty() ? "none" : RehearsalContext.joinNames(partitions);
   }
 
-  private void finish(List<InternalTopicCheck> uses)
+  private void awaitInternalTopicChecks(List<InternalTopicCheck> uses)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.await(LONG_TIMEOUT + 5_000, () -> uses.stream().allMatch(use -> use.answer.isDone()));
     for (InternalTopicCheck use : uses) {
-      use.judge();
+      use.reportIfFailed();
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.rehearse;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalException;
 import io.github.kafkak3s.manifests.Guarantee.Promise;
@@ -26,7 +26,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isDiskSte
     if (!readAll(context, details)) {
       return new Result(false, "the acknowledged records could not be read", details);
     }
-    Map<String, Integer> lost = context.ledger().lost();
+    Map<String, Integer> lost = context.ledger().lostRecordsByPartition();
     lost.forEach((partition, count) ->
         details.add("%s acknowledged records of %s are missing".formatted(count, partition)));
     Rehearsal.Traffic traffic = context.ledger().traffic(context.now());
@@ -39,7 +39,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isDiskSte
             "the whole rehearsal",
             List.of(),
             Optional.of(Guarantees.NOTHING_LOST),
-            disks.expected(),
+            disks.predictRecordsSurvive(),
             Optional.of(lost.isEmpty()),
             figure));
     context.predictions().addAll(disks.predictions(lost.isEmpty(), figure, isDiskStepEnabled));
@@ -55,12 +55,12 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isDiskSte
   static boolean readAll(RehearsalContext context, List<String> details)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     try {
-      String waiting = context.ask(TIMEOUT, "stop").get(0).get(0);
+      String waiting = context.sendAndAwaitResponse(TIMEOUT, "stop").get(0).get(0);
       if (!waiting.equals("0")) {
-        details.add(
-            waiting + " records were neither acknowledged nor given up in " + seconds(TIMEOUT));
+        details.add(waiting + " records were neither acknowledged nor given up in "
+            + formatSeconds(TIMEOUT));
       }
-      for (List<String> row : context.ask(TIMEOUT, "verify")) {
+      for (List<String> row : context.sendAndAwaitResponse(TIMEOUT, "verify")) {
         context.ledger().verified(row.get(0), row.get(1));
         if (!row.get(2).isEmpty()) {
           details.add(row.get(0) + " cannot be read to its end: " + row.get(2));

@@ -38,7 +38,7 @@ final class HtmlTemplate {
         }
         done = end + close.length();
       } else {
-        page.append(new Markup().text(ForeignText.visible(value.toString(), MAX_TEXT)));
+        page.append(new Markup().text(ForeignText.escapeAndTruncate(value.toString(), MAX_TEXT)));
       }
     }
     return page.append(template, done, template.length()).toString();

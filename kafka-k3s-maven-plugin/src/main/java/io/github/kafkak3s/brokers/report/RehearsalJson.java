@@ -34,20 +34,20 @@ public final class RehearsalJson {
         "file", rehearsal.file(),
         "cluster", rehearsal.cluster(),
         "release", rehearsal.release(),
-        "verdict", lower(rehearsal.verdict()),
-        "reason", RehearsalMessages.reason(rehearsal),
+        "verdict", lowerCaseName(rehearsal.verdict()),
+        "reason", RehearsalMessages.verdictReason(rehearsal),
         "durationMs", rehearsal.duration(),
-        "pods", list(rehearsal.pods(), RehearsalJson::pod),
-        "steps", list(rehearsal.steps(), RehearsalJson::step),
-        "claims", list(rehearsal.claims(), RehearsalJson::claim),
-        "traffic", traffic(rehearsal.traffic()),
-        "timeline", timeline(rehearsal.timeline()),
-        "replacements", list(rehearsal.replacements(), RehearsalJson::replacement),
+        "pods", toJsonList(rehearsal.pods(), RehearsalJson::podToJson),
+        "steps", toJsonList(rehearsal.steps(), RehearsalJson::stepToJson),
+        "claims", toJsonList(rehearsal.claims(), RehearsalJson::predictionToJson),
+        "traffic", trafficToJson(rehearsal.traffic()),
+        "timeline", timelineToJson(rehearsal.timeline()),
+        "replacements", toJsonList(rehearsal.replacements(), RehearsalJson::localChangeToJson),
         "leftOut", rehearsal.leftOut()));
-    return ForeignText.encodable(json);
+    return ForeignText.replaceUnpairedSurrogates(json);
   }
 
-  private static Map<String, Object> pod(PodInfo pod) {
+  private static Map<String, Object> podToJson(PodInfo pod) {
     return Json.object(
         "name", pod.name(),
         "id", pod.id(),
@@ -55,19 +55,19 @@ public final class RehearsalJson {
         "workload", pod.workload());
   }
 
-  private static Map<String, Object> step(StepResult step) {
+  private static Map<String, Object> stepToJson(StepResult step) {
     return Json.object(
         "step", step.step().word(),
         "fromMs", step.from(),
         "toMs", step.to(),
-        "outcome", lower(step.outcome()),
+        "outcome", lowerCaseName(step.outcome()),
         "summary", step.summary(),
         "details", step.details());
   }
 
-  private static Map<String, Object> claim(Prediction claim) {
+  private static Map<String, Object> predictionToJson(Prediction claim) {
     return Json.object(
-        "promise", claim.promise().word(),
+        "promise", claim.promise().displayName(),
         "event", claim.event(),
         "away", claim.away(),
         "guarantee", claim.guarantee().orElse(null),
@@ -78,7 +78,7 @@ public final class RehearsalJson {
         "figure", claim.figure());
   }
 
-  private static Map<String, Object> traffic(Traffic traffic) {
+  private static Map<String, Object> trafficToJson(Traffic traffic) {
     return Json.object(
         "sent", traffic.sent(),
         "acknowledged", traffic.acknowledged(),
@@ -89,16 +89,16 @@ public final class RehearsalJson {
         "longestGapAtMs", traffic.longestGapAt());
   }
 
-  private static Map<String, Object> timeline(Timeline timeline) {
+  private static Map<String, Object> timelineToJson(Timeline timeline) {
     return Json.object(
-        "spans", list(timeline.spans(), RehearsalJson::span),
-        "leaders", list(timeline.leaders(), RehearsalJson::leader),
-        "partitions", list(timeline.partitions(), RehearsalJson::partition),
-        "latencies", list(timeline.latencies(), RehearsalJson::latency),
-        "marks", list(timeline.marks(), RehearsalJson::mark));
+        "spans", toJsonList(timeline.spans(), RehearsalJson::spanToJson),
+        "leaders", toJsonList(timeline.leaders(), RehearsalJson::leaderToJson),
+        "partitions", toJsonList(timeline.partitions(), RehearsalJson::partitionToJson),
+        "latencies", toJsonList(timeline.latencies(), RehearsalJson::latencyToJson),
+        "marks", toJsonList(timeline.marks(), RehearsalJson::markToJson));
   }
 
-  private static Map<String, Object> span(Timeline.Span span) {
+  private static Map<String, Object> spanToJson(Timeline.Span span) {
     return Json.object(
         "pod", span.pod(),
         "fromMs", span.from(),
@@ -106,19 +106,19 @@ public final class RehearsalJson {
         "state", span.state());
   }
 
-  private static Map<String, Object> leader(Timeline.Leader leader) {
-    return Json.object("atMs", leader.at(), "pod", named(leader.pod()));
+  private static Map<String, Object> leaderToJson(Timeline.Leader leader) {
+    return Json.object("atMs", leader.at(), "pod", nullIfEmpty(leader.pod()));
   }
 
-  private static Map<String, Object> partition(Timeline.Partition partition) {
+  private static Map<String, Object> partitionToJson(Timeline.Partition partition) {
     return Json.object(
         "atMs", partition.at(),
         "partition", partition.partition(),
-        "leader", named(partition.leader()),
+        "leader", nullIfEmpty(partition.leader()),
         "inSync", partition.inSync());
   }
 
-  private static Map<String, Object> latency(Timeline.Latency latency) {
+  private static Map<String, Object> latencyToJson(Timeline.Latency latency) {
     return Json.object(
         "atMs", latency.at(),
         "acknowledged", latency.count(),
@@ -126,11 +126,11 @@ public final class RehearsalJson {
         "failed", latency.failed());
   }
 
-  private static Map<String, Object> mark(Timeline.Mark mark) {
+  private static Map<String, Object> markToJson(Timeline.Mark mark) {
     return Json.object("atMs", mark.at(), "text", mark.text());
   }
 
-  private static Map<String, Object> replacement(LocalChange replacement) {
+  private static Map<String, Object> localChangeToJson(LocalChange replacement) {
     return Json.object(
         "pods", replacement.pods(),
         "what", replacement.what(),
@@ -140,15 +140,15 @@ public final class RehearsalJson {
   }
 
   /** Returns the pod name, or null if it is empty. */
-  private static String named(String pod) {
+  private static String nullIfEmpty(String pod) {
     return pod.isEmpty() ? null : pod;
   }
 
-  private static String lower(Enum<?> constant) {
+  private static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  private static <T> List<Map<String, Object>> list(
+  private static <T> List<Map<String, Object>> toJsonList(
       List<T> items, Function<T, Map<String, Object>> form) {
     return items.stream().map(form).toList();
   }

@@ -25,12 +25,12 @@ public final class RehearsalMessages {
   private RehearsalMessages() {}
 
   /** Returns the reason for the verdict. */
-  static String reason(Rehearsal rehearsal) {
+  static String verdictReason(Rehearsal rehearsal) {
     return switch (rehearsal.verdict()) {
       case HOLDS -> successSummary(rehearsal);
-      case BROKEN -> String.join("; ", failures(rehearsal));
+      case BROKEN -> String.join("; ", failureMessages(rehearsal));
       case DISAGREES -> "nothing failed, but model and brokers disagree";
-      case UNFINISHED -> "nothing has failed, but " + String.join("; ", failures(rehearsal));
+      case UNFINISHED -> "nothing has failed, but " + String.join("; ", failureMessages(rehearsal));
     };
   }
 
@@ -59,7 +59,7 @@ public final class RehearsalMessages {
     parts.add(
         skipped == 0
             ? "every step passed"
-            : "every step that ran passed, " + NumberFormat.count(skipped) + " skipped");
+            : "every step that ran passed, " + NumberFormat.formatCount(skipped) + " skipped");
     if (rehearsal.claims().stream().anyMatch(claim -> claim.guarantee().isPresent())) {
       parts.add("every guarantee held");
     }
@@ -68,8 +68,8 @@ public final class RehearsalMessages {
       parts.add(
           silent == 0
               ? "model and brokers agree"
-              : "model and brokers agree where both are known, " + NumberFormat.count(silent)
-                  + " of " + NumberFormat.counted(rehearsal.claims().size(), "claim")
+              : "model and brokers agree where both are known, " + NumberFormat.formatCount(silent)
+                  + " of " + NumberFormat.countWithNoun(rehearsal.claims().size(), "claim")
                   + " could not be compared");
     }
     return String.join("; ", parts);
@@ -79,7 +79,7 @@ public final class RehearsalMessages {
    * Returns the failures and timeouts, or the disagreements with the model if nothing failed. The
    * first few get a line each, and a final line counts the rest.
    */
-  public static List<String> failures(Rehearsal rehearsal) {
+  public static List<String> failureMessages(Rehearsal rehearsal) {
     List<String> reasons = new ArrayList<>();
     rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.FAILED)
@@ -90,9 +90,9 @@ public final class RehearsalMessages {
             "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold: " + claim.event())
         .distinct()
         .forEach(reasons::add);
-    unfinished(rehearsal).ifPresent(reasons::add);
+    describeUnfinishedStep(rehearsal).ifPresent(reasons::add);
     if (reasons.isEmpty() || rehearsal.verdict() == Verdict.DISAGREES) {
-      disagreements(rehearsal).forEach(claim -> reasons.add(disagreement(claim)));
+      disagreements(rehearsal).forEach(claim -> reasons.add(describeDisagreement(claim)));
     }
     if (reasons.size() > MAX_REASONS) {
       int more = reasons.size() - MAX_REASONS;
@@ -102,7 +102,7 @@ public final class RehearsalMessages {
     return reasons;
   }
 
-  private static Optional<String> unfinished(Rehearsal rehearsal) {
+  private static Optional<String> describeUnfinishedStep(Rehearsal rehearsal) {
     return rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.UNFINISHED)
         .findFirst()
@@ -112,8 +112,8 @@ public final class RehearsalMessages {
   }
 
   /** Describes a disagreement between the model and the brokers. */
-  static String disagreement(Prediction claim) {
-    return claim.promise().word() + ", " + claim.event() + ": the model says \""
+  static String describeDisagreement(Prediction claim) {
+    return claim.promise().displayName() + ", " + claim.event() + ": the model says \""
         + statusLabel(claim.promise(), claim.model()) + "\", the brokers say \""
         + statusLabel(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
   }
@@ -133,34 +133,36 @@ public final class RehearsalMessages {
   }
 
   /** Summarizes how many records were sent, acknowledged, read and lost. */
-  static String records(Traffic traffic) {
+  static String describeRecordCounts(Traffic traffic) {
     if (traffic.sent() == 0) {
       return "no records were written";
     }
     long waiting = Math.max(0, traffic.sent() - traffic.acknowledged() - traffic.failed());
     return "records with acks=all: %s sent, %s acknowledged, %s given up%s; %s read, %s %s"
         .formatted(
-            NumberFormat.count(traffic.sent()),
-            NumberFormat.count(traffic.acknowledged()),
-            NumberFormat.count(traffic.failed()),
-            waiting == 0 ? "" : ", " + NumberFormat.count(waiting) + " still waiting at the end",
-            NumberFormat.count(traffic.read()),
-            NumberFormat.count(traffic.lost()),
+            NumberFormat.formatCount(traffic.sent()),
+            NumberFormat.formatCount(traffic.acknowledged()),
+            NumberFormat.formatCount(traffic.failed()),
+            waiting == 0
+                ? ""
+                : ", " + NumberFormat.formatCount(waiting) + " still waiting at the end",
+            NumberFormat.formatCount(traffic.read()),
+            NumberFormat.formatCount(traffic.lost()),
             traffic.lost() > 0 ? "LOST though acknowledged" : "lost");
   }
 
   /** Describes the longest wait for an acknowledgement; empty if no records were sent. */
-  static Optional<String> longestWait(Traffic traffic) {
+  static Optional<String> describeLongestWait(Traffic traffic) {
     return traffic.sent() == 0
         ? Optional.empty()
         : Optional.of("longest wait for an acknowledgement on one partition: %s, from %s"
             .formatted(
-                NumberFormat.time(traffic.longestGap()),
-                NumberFormat.seconds(traffic.longestGapAt())));
+                NumberFormat.formatDuration(traffic.longestGap()),
+                NumberFormat.formatSeconds(traffic.longestGapAt())));
   }
 
   /** Returns the label for a step's outcome, in upper case for a failure. */
-  static String outcome(StepResult step) {
+  static String outcomeLabel(StepResult step) {
     return switch (step.outcome()) {
       case PASSED -> "passed";
       case FAILED -> "FAILED";
@@ -170,7 +172,7 @@ public final class RehearsalMessages {
   }
 
   /** Returns a step's details as non-empty lines. */
-  static List<String> details(StepResult step) {
+  static List<String> detailLines(StepResult step) {
     return step.details().stream()
         .flatMap(String::lines)
         .map(String::stripTrailing)

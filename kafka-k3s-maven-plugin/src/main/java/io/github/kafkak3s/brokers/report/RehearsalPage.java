@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.report;
 
-import static io.github.kafkak3s.lint.report.NumberFormat.seconds;
+import static io.github.kafkak3s.lint.report.NumberFormat.formatSeconds;
 
 import io.github.kafkak3s.brokers.local.LocalChange;
 import io.github.kafkak3s.brokers.rehearse.Prediction;
@@ -32,52 +32,54 @@ public final class RehearsalPage {
     values.put("cluster", rehearsal.cluster());
     values.put("release", rehearsal.release());
     values.put("file", rehearsal.file());
-    values.put("pods", NumberFormat.counted(rehearsal.pods().size(), "pod"));
-    values.put("duration", seconds(rehearsal.duration()));
+    values.put("pods", NumberFormat.countWithNoun(rehearsal.pods().size(), "pod"));
+    values.put("duration", formatSeconds(rehearsal.duration()));
     values.put("verdict", rehearsal.verdict());
     values.put("verdictStyle", rehearsal.verdict().name().toLowerCase(Locale.ROOT));
-    values.put("reason", RehearsalMessages.reason(rehearsal));
+    values.put("reason", RehearsalMessages.verdictReason(rehearsal));
     List<Prediction> disagreements = RehearsalMessages.disagreements(rehearsal);
-    values.put("disagreements", texts(disagreements.stream().map(RehearsalMessages::disagreement)));
+    values.put(
+        "disagreements",
+        toTextRows(disagreements.stream().map(RehearsalMessages::describeDisagreement)));
     Map<String, ?> report =
         Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalMessages.ISSUES);
     values.put("report", disagreements.isEmpty() ? List.of() : List.of(report));
     values.put(
         "traffic",
-        RehearsalMessages.records(rehearsal.traffic())
-            + RehearsalMessages.longestWait(rehearsal.traffic())
+        RehearsalMessages.describeRecordCounts(rehearsal.traffic())
+            + RehearsalMessages.describeLongestWait(rehearsal.traffic())
                 .map(wait -> "; " + wait)
                 .orElse(""));
     values.put("end", Math.max(1, rehearsal.duration()));
     values.put("rows", new TimelineRows(rehearsal).rows());
-    values.put("stall", NumberFormat.time(TimelineRows.STALL));
+    values.put("stall", NumberFormat.formatDuration(TimelineRows.STALL));
     Stream<Prediction> claims =
         rehearsal.claims().stream().sorted(Comparator.comparing(Prediction::promise));
-    values.put("claims", claims.map(RehearsalPage::claim).toList());
-    values.put("steps", rehearsal.steps().stream().map(RehearsalPage::step).toList());
-    values.put("leftOut", texts(rehearsal.leftOut().stream()));
+    values.put("claims", claims.map(RehearsalPage::predictionRow).toList());
+    values.put("steps", rehearsal.steps().stream().map(RehearsalPage::stepRow).toList());
+    values.put("leftOut", toTextRows(rehearsal.leftOut().stream()));
     values.put(
         "differences",
         rehearsal.replacements().stream()
-            .map(change -> difference(change, rehearsal.pods().size()))
+            .map(change -> localChangeRow(change, rehearsal.pods().size()))
             .toList());
     values.put(
         "events",
         rehearsal.timeline().marks().stream()
-            .map(mark -> Map.of("at", seconds(mark.at()), "text", mark.text()))
+            .map(mark -> Map.of("at", formatSeconds(mark.at()), "text", mark.text()))
             .toList());
-    return HtmlTemplate.fill(Resources.text(RehearsalPage.class, FILE_NAME), values);
+    return HtmlTemplate.fill(Resources.readText(RehearsalPage.class, FILE_NAME), values);
   }
 
-  private static List<Map<String, String>> texts(Stream<String> texts) {
+  private static List<Map<String, String>> toTextRows(Stream<String> texts) {
     return texts.map(text -> Map.of("text", text)).toList();
   }
 
-  private static Map<String, Object> claim(Prediction claim) {
+  private static Map<String, Object> predictionRow(Prediction claim) {
     String brokers = RehearsalMessages.statusLabel(claim.promise(), claim.observed());
     return Map.of(
         "style", claim.isBroken() || claim.isDisagreement() ? "wrong" : "",
-        "promise", claim.promise().word(),
+        "promise", claim.promise().displayName(),
         "event", claim.event(),
         "guarantee", claim.guarantee().orElse(""),
         "model", RehearsalMessages.statusLabel(claim.promise(), claim.model()),
@@ -85,19 +87,19 @@ public final class RehearsalPage {
         "figure", claim.figure());
   }
 
-  private static Map<String, Object> step(StepResult step) {
+  private static Map<String, Object> stepRow(StepResult step) {
     boolean isTried = step.outcome() != Outcome.SKIPPED;
     return Map.of(
         "style", RehearsalMessages.isFailedOrUnfinished(step) ? "wrong" : "",
         "step", step.step().word(),
-        "from", isTried ? seconds(step.from()) : "",
-        "took", isTried ? seconds(step.to() - step.from()) : "",
-        "outcome", RehearsalMessages.outcome(step),
+        "from", isTried ? formatSeconds(step.from()) : "",
+        "took", isTried ? formatSeconds(step.to() - step.from()) : "",
+        "outcome", RehearsalMessages.outcomeLabel(step),
         "summary", step.summary(),
-        "details", texts(RehearsalMessages.details(step).stream()));
+        "details", toTextRows(RehearsalMessages.detailLines(step).stream()));
   }
 
-  private static Map<String, Object> difference(LocalChange change, int pods) {
+  private static Map<String, Object> localChangeRow(LocalChange change, int pods) {
     return Map.of(
         "what", change.what(),
         "pods", change.pods().size() == pods ? "all" : String.join(", ", change.pods()),

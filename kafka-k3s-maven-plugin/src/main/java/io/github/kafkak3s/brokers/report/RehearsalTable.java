@@ -51,7 +51,7 @@ public final class RehearsalTable {
     table.addClaims();
     table.addSteps();
     table.addTraffic();
-    table.addRest();
+    table.addUntestedPartsAndReportPath();
     return List.copyOf(table.lines);
   }
 
@@ -63,18 +63,18 @@ public final class RehearsalTable {
             .formatted(
                 rehearsal.cluster(),
                 rehearsal.release(),
-                NumberFormat.counted(rehearsal.pods().size(), "pod"),
-                NumberFormat.seconds(rehearsal.duration()),
+                NumberFormat.countWithNoun(rehearsal.pods().size(), "pod"),
+                NumberFormat.formatSeconds(rehearsal.duration()),
                 rehearsal.verdict()));
-    wrap(isError, "  ", RehearsalMessages.reason(rehearsal));
+    addWrapped(isError, "  ", RehearsalMessages.verdictReason(rehearsal));
     List<Prediction> disagreements = RehearsalMessages.disagreements(rehearsal);
     if (!disagreements.isEmpty()) {
       add(true, "  A BUG IN THIS PLUGIN: its model and the brokers disagree");
       addAll(
           true,
           "    ",
-          disagreements.stream().map(RehearsalMessages::disagreement).toList());
-      wrap(
+          disagreements.stream().map(RehearsalMessages::describeDisagreement).toList());
+      addWrapped(
           true,
           "    ",
           "please report it, with rehearsal.json next to " + page + ": "
@@ -88,7 +88,7 @@ public final class RehearsalTable {
       return;
     }
     int width = rehearsal.claims().stream()
-        .map(claim -> Texts.visible(claim.event()))
+        .map(claim -> Texts.escapeInvisible(claim.event()))
         .mapToInt(String::length)
         .filter(length -> length <= MAX_EVENT_WIDTH)
         .max()
@@ -97,29 +97,32 @@ public final class RehearsalTable {
       List<Prediction> claims =
           rehearsal.claims().stream().filter(c -> c.promise() == promise).toList();
       if (!claims.isEmpty()) {
-        add(false, row("  " + promise.word(), width, "guaranteed", "model", "brokers", "measured"));
+        add(
+            false,
+            formatRow(
+                "  " + promise.displayName(), width, "guaranteed", "model", "brokers", "measured"));
         claims.stream().limit(MAX_ROWS).forEach(claim -> addClaim(claim, width));
-        addMore(false, "    ", claims.size() - MAX_ROWS);
+        addOmittedCount(false, "    ", claims.size() - MAX_ROWS);
       }
     }
   }
 
   private void addClaim(Prediction claim, int width) {
     boolean isError = claim.isBroken() || claim.isDisagreement();
-    boolean isWide = Texts.visible(claim.event()).length() > MAX_EVENT_WIDTH;
+    boolean isWide = Texts.escapeInvisible(claim.event()).length() > MAX_EVENT_WIDTH;
     if (isWide) {
-      wrap(isError, "    ", claim.event());
+      addWrapped(isError, "    ", claim.event());
     }
-    String start = row(
-        isWide ? "" : "    " + Texts.visible(claim.event()),
+    String start = formatRow(
+        isWide ? "" : "    " + Texts.escapeInvisible(claim.event()),
         width,
         claim.guarantee().isPresent() ? "yes" : "",
         RehearsalMessages.statusLabel(claim.promise(), claim.model()),
         RehearsalMessages.statusLabel(claim.promise(), claim.observed()),
         "");
-    wrap(isError, start, claim.figure());
+    addWrapped(isError, start, claim.figure());
     if (claim.isBroken()) {
-      wrap(
+      addWrapped(
           true,
           "      ",
           "BROKEN: guarantee \"" + claim.guarantee().orElseThrow() + "\" did not hold");
@@ -129,7 +132,7 @@ public final class RehearsalTable {
     }
   }
 
-  private static String row(
+  private static String formatRow(
       String first, int width, String guaranteed, String model, String brokers, String figure) {
     return ("%-" + (width + 4) + "s  %-10s  %-5s  %-7s  %s")
         .formatted(first, guaranteed, model, brokers, figure);
@@ -146,50 +149,54 @@ public final class RehearsalTable {
       String start = "    %-6s%9s%9s  %-7s  "
           .formatted(
               step.step().word(),
-              isTried ? NumberFormat.seconds(step.from()) : "",
-              isTried ? NumberFormat.seconds(step.to() - step.from()) : "",
-              RehearsalMessages.outcome(step));
-      wrap(isError, start, step.summary());
+              isTried ? NumberFormat.formatSeconds(step.from()) : "",
+              isTried ? NumberFormat.formatSeconds(step.to() - step.from()) : "",
+              RehearsalMessages.outcomeLabel(step));
+      addWrapped(isError, start, step.summary());
       if (isError) {
-        addAll(true, "      ", RehearsalMessages.details(step));
+        addAll(true, "      ", RehearsalMessages.detailLines(step));
       }
     }
   }
 
   private void addTraffic() {
-    wrap(rehearsal.traffic().lost() > 0, "  ", RehearsalMessages.records(rehearsal.traffic()));
-    RehearsalMessages.longestWait(rehearsal.traffic()).ifPresent(text -> wrap(false, "  ", text));
+    addWrapped(
+        rehearsal.traffic().lost() > 0,
+        "  ",
+        RehearsalMessages.describeRecordCounts(rehearsal.traffic()));
+    RehearsalMessages.describeLongestWait(rehearsal.traffic())
+        .ifPresent(text -> addWrapped(false, "  ", text));
   }
 
-  private void addRest() {
+  private void addUntestedPartsAndReportPath() {
     addAll(false, "  not tested: ", rehearsal.leftOut());
     int replaced = rehearsal.replacements().size();
     String differences = replaced == 0
         ? "everything ran as the manifests say; the timeline is in "
-        : "the timeline and " + NumberFormat.counted(replaced, "difference")
+        : "the timeline and " + NumberFormat.countWithNoun(replaced, "difference")
             + " from the manifests are in ";
-    wrap(false, "  ", differences + page);
+    addWrapped(false, "  ", differences + page);
   }
 
   private void addAll(boolean isError, String start, List<String> texts) {
-    texts.stream().limit(MAX_DETAILS).forEach(text -> wrap(isError, start, text));
-    addMore(isError, start, texts.size() - MAX_DETAILS);
+    texts.stream().limit(MAX_DETAILS).forEach(text -> addWrapped(isError, start, text));
+    addOmittedCount(isError, start, texts.size() - MAX_DETAILS);
   }
 
-  private void addMore(boolean isError, String indent, int more) {
+  private void addOmittedCount(boolean isError, String indent, int more) {
     if (more > 0) {
-      add(isError, indent + "… and " + NumberFormat.count(more) + " more");
+      add(isError, indent + "… and " + NumberFormat.formatCount(more) + " more");
     }
   }
 
   private void add(boolean isError, String text) {
-    lines.add(new Line(isError, Texts.visible(text).stripTrailing()));
+    lines.add(new Line(isError, Texts.escapeInvisible(text).stripTrailing()));
   }
 
   /** Adds a prefixed text, wrapping long lines with a hanging indent. */
-  private void wrap(boolean isError, String start, String text) {
+  private void addWrapped(boolean isError, String start, String text) {
     int indent = Math.min(start.length(), ForeignText.MAX_WIDTH / 2);
-    ForeignText.wrapped(start, indent, ForeignText.visible(text, MAX_LENGTH))
+    ForeignText.wordWrap(start, indent, ForeignText.escapeAndTruncate(text, MAX_LENGTH))
         .forEach(line -> add(isError, line));
   }
 }

@@ -28,7 +28,7 @@ record TimelineRows(Rehearsal rehearsal) {
                 step.from(),
                 step.to(),
                 step.step().word(),
-                step.step().word() + " " + RehearsalMessages.outcome(step)))));
+                step.step().word() + " " + RehearsalMessages.outcomeLabel(step)))));
     rows.add(row(
         "events",
         timeline.marks().stream()
@@ -40,8 +40,8 @@ record TimelineRows(Rehearsal rehearsal) {
               .filter(span -> span.pod().equals(pod.name()))
               .map(span -> span(span.state(), span.from(), span.to(), "", span.state()))));
     }
-    rows.add(row("quorum leader", leaders(timeline.leaders()).stream()));
-    rows.add(row("partitions", partitions(timeline.partitions()).stream()));
+    rows.add(row("quorum leader", leaderSpans(timeline.leaders()).stream()));
+    rows.add(row("partitions", unhealthyPartitionSpans(timeline.partitions()).stream()));
     rows.add(row(
         "writes",
         timeline.latencies().stream()
@@ -51,7 +51,7 @@ record TimelineRows(Rehearsal rehearsal) {
                 Math.max(0, each.at() - each.worst()),
                 each.at(),
                 "",
-                "no acknowledgement for " + NumberFormat.time(each.worst())))));
+                "no acknowledgement for " + NumberFormat.formatDuration(each.worst())))));
     return rows;
   }
 
@@ -62,12 +62,12 @@ record TimelineRows(Rehearsal rehearsal) {
   private static Map<String, Object> span(
       String style, long from, long to, String label, String title) {
     String time = to > from
-        ? ", " + NumberFormat.seconds(from) + " to " + NumberFormat.seconds(to)
-        : ", at " + NumberFormat.seconds(from);
+        ? ", " + NumberFormat.formatSeconds(from) + " to " + NumberFormat.formatSeconds(to)
+        : ", at " + NumberFormat.formatSeconds(from);
     return Map.of("style", style, "from", from, "to", to, "label", label, "title", title + time);
   }
 
-  private List<Map<String, Object>> leaders(List<Leader> leaders) {
+  private List<Map<String, Object>> leaderSpans(List<Leader> leaders) {
     List<Map<String, Object>> spans = new ArrayList<>();
     for (int i = 0; i < leaders.size(); i++) {
       Leader leader = leaders.get(i);
@@ -83,7 +83,7 @@ record TimelineRows(Rehearsal rehearsal) {
   /**
    * Returns the intervals with under-replicated or offline partitions, each with its peak count.
    */
-  private List<Map<String, Object>> partitions(List<Partition> changes) {
+  private List<Map<String, Object>> unhealthyPartitionSpans(List<Partition> changes) {
     Map<String, Integer> replicas = new HashMap<>();
     changes.forEach(
         change -> replicas.merge(change.partition(), change.inSync().size(), Math::max));
@@ -116,7 +116,8 @@ record TimelineRows(Rehearsal rehearsal) {
   private static void addPartitions(
       List<Map<String, Object>> spans, String state, long from, long to, long count) {
     if (!state.isEmpty() && to > from) {
-      spans.add(span(state, from, to, "", NumberFormat.counted(count, "partition") + " " + state));
+      spans.add(
+          span(state, from, to, "", NumberFormat.countWithNoun(count, "partition") + " " + state));
     }
   }
 }

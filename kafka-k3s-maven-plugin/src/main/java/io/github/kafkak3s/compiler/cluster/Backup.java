@@ -20,7 +20,7 @@ public record Backup(KafkaFile file) {
   }
 
   public Optional<RestoreSpec> restore() {
-    return file.spec().given(KafkaSpec.RESTORE);
+    return file.spec().optionalValue(KafkaSpec.RESTORE);
   }
 
   /**
@@ -34,7 +34,9 @@ public record Backup(KafkaFile file) {
 
   /** Returns the tag of the snapshots to restore. */
   public String sourceTag() {
-    return restore().flatMap(restore -> restore.given(RestoreSpec.FROM)).orElse(clusterTag());
+    return restore()
+        .flatMap(restore -> restore.optionalValue(RestoreSpec.FROM))
+        .orElse(clusterTag());
   }
 
   /**
@@ -56,21 +58,21 @@ public record Backup(KafkaFile file) {
   }
 
   public Map<String, String> requests() {
-    return merged(
+    return mergeWithDefaults(
         Map.of("cpu", "100m", "memory", "256Mi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.REQUESTS));
   }
 
   public Map<String, String> limits() {
-    return merged(
+    return mergeWithDefaults(
         Map.of("memory", "1Gi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));
   }
 
-  private static Map<String, String> merged(
+  private static Map<String, String> mergeWithDefaults(
       Map<String, String> defaults, Map<String, Located<Quantity>> written) {
     Map<String, String> amounts = new TreeMap<>(defaults);
-    written.forEach((name, amount) -> amounts.put(name, amount.value().canonical()));
+    written.forEach((name, amount) -> amounts.put(name, amount.value().toCanonicalForm()));
     return amounts;
   }
 }

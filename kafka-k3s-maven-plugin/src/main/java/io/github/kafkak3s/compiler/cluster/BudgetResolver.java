@@ -31,15 +31,17 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     int pods = Pool.nodesOf(pools).size();
     int voters = Pool.nodesOf(pools, Role.CONTROLLER).size();
     int brokers = Pool.nodesOf(pools, Role.BROKER).size();
-    int quorum = quorumSlack(voters);
+    int quorum = toleratedVoterFailures(voters);
     boolean isCombined = voters + brokers > pods;
     if (isCombined) {
-      return budget(cluster, Optional.empty(), pods, Math.min(quorum, slack()), voters);
+      return resolveBudgetForPods(
+          cluster, Optional.empty(), pods, Math.min(quorum, toleratedBrokerFailures()), voters);
     }
     List<Budget> budgets = new ArrayList<>();
-    budgets.addAll(budget(cluster + "-brokers", Optional.of(Role.BROKER), brokers, slack(), 0));
-    budgets.addAll(
-        budget(cluster + "-controllers", Optional.of(Role.CONTROLLER), voters, quorum, voters));
+    budgets.addAll(resolveBudgetForPods(
+        cluster + "-brokers", Optional.of(Role.BROKER), brokers, toleratedBrokerFailures(), 0));
+    budgets.addAll(resolveBudgetForPods(
+        cluster + "-controllers", Optional.of(Role.CONTROLLER), voters, quorum, voters));
     return List.copyOf(budgets);
   }
 
@@ -47,7 +49,8 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * Returns the budget for a group of pods. If no pod may be evicted, adds a note or a finding and
    * returns no budget.
    */
-  private List<Budget> budget(String name, Optional<Role> role, int pods, int allowed, int voters) {
+  private List<Budget> resolveBudgetForPods(
+      String name, Optional<Role> role, int pods, int allowed, int voters) {
     BudgetSpec written = spec.value(KafkaSpec.BUDGET);
     if (written.kind() == BudgetSpec.Kind.NUMBER) {
       return List.of(new Budget(name, role, written.number().orElseThrow()));
@@ -56,7 +59,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     } else if (pods == 1) {
       notes.add("no PodDisruptionBudget %s: with a single pod it would block every drain"
           .formatted(name));
-    } else if (voters > 0 && quorumSlack(voters) == 0) {
+    } else if (voters > 0 && toleratedVoterFailures(voters) == 0) {
       findings.add(
           EVEN_VOTERS,
           spec.get(KafkaSpec.NODE_POOLS).place(),
@@ -66,13 +69,13 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
               ? "set podDisruptionBudget: 1 to accept that outage, or run 3 controllers"
               : "run 3 controllers, or 1");
     } else {
-      rejectTightest();
+      reportNoToleratedFailure();
     }
     return List.of();
   }
 
-  private void rejectTightest() {
-    Setting tightest = tightest().orElseThrow();
+  private void reportNoToleratedFailure() {
+    Setting tightest = leastTolerantSetting().orElseThrow();
     Place place = placeOf(tightest.minIsrOption())
         .or(() -> placeOf(tightest.factorOption()))
         .orElse(spec.get(KafkaSpec.NODE_POOLS).place());
@@ -105,20 +108,22 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
         .findFirst();
   }
 
-  private int slack() {
-    Optional<Setting> tightest = tightest();
-    return tightest.isPresent() ? tightest.get().slack() : 1;
+  private int toleratedBrokerFailures() {
+    Optional<Setting> tightest = leastTolerantSetting();
+    return tightest.isPresent() ? tightest.get().toleratedReplicaFailures() : 1;
   }
 
   /**
    * Returns the replication setting that tolerates the fewest unavailable replicas, or the first
    * such setting if there is a tie.
    */
-  private Optional<Setting> tightest() {
+  private Optional<Setting> leastTolerantSetting() {
     Setting tightest = null;
     for (Pool pool : pools) {
       for (Setting setting : pool.replication().settings()) {
-        if (setting.factor() >= 2 && (tightest == null || setting.slack() < tightest.slack())) {
+        if (setting.factor() >= 2
+            && (tightest == null
+                || setting.toleratedReplicaFailures() < tightest.toleratedReplicaFailures())) {
           tightest = setting;
         }
       }
@@ -126,7 +131,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
     return Optional.ofNullable(tightest);
   }
 
-  private static int quorumSlack(int voters) {
+  private static int toleratedVoterFailures(int voters) {
     return (voters - 1) / 2;
   }
 }

@@ -74,7 +74,7 @@ public record Cluster(
   /** Returns the cluster id that disks are formatted with. */
   public String clusterId() {
     return spec()
-        .given(KafkaSpec.CLUSTER_ID)
+        .optionalValue(KafkaSpec.CLUSTER_ID)
         .orElseGet(() -> ClusterIds.derive(namespace(), name(), file.environment()));
   }
 
@@ -83,7 +83,7 @@ public record Cluster(
    * default.
    */
   public Optional<String> metadataVersion() {
-    return spec().given(KafkaSpec.METADATA_VERSION);
+    return spec().optionalValue(KafkaSpec.METADATA_VERSION);
   }
 
   /**
@@ -106,16 +106,16 @@ public record Cluster(
 
   /** Returns the namespaces that may connect to client listeners; empty for every namespace. */
   public List<String> clientNamespaces() {
-    return NetworkPolicySpec.Client.namespaces(
-        spec().value(KafkaSpec.NETWORK_POLICY).given(NetworkPolicySpec.CLIENTS));
+    return NetworkPolicySpec.Client.distinctNamespacesOf(
+        spec().value(KafkaSpec.NETWORK_POLICY).optionalValue(NetworkPolicySpec.CLIENTS));
   }
 
   public Optional<Backup> backup() {
-    return spec().given(KafkaSpec.BACKUP).map(backup -> new Backup(file));
+    return spec().optionalValue(KafkaSpec.BACKUP).map(backup -> new Backup(file));
   }
 
   public Optional<Metrics> metrics() {
-    return spec().given(KafkaSpec.METRICS).map(Metrics::new);
+    return spec().optionalValue(KafkaSpec.METRICS).map(Metrics::new);
   }
 
   /**
@@ -139,13 +139,13 @@ public record Cluster(
    * replicas to existing topics.
    */
   public boolean isScaledUp() {
-    return hasDynamicQuorum() || defaults.quorum().isScaledUp() || hasMoreBrokers();
+    return hasDynamicQuorum() || defaults.quorum().isScaledUp() || raisesDefaultReplicationFactor();
   }
 
   /**
    * Returns whether adding brokers to the running cluster raises its default replication factor.
    */
-  private boolean hasMoreBrokers() {
+  private boolean raisesDefaultReplicationFactor() {
     FormedQuorum formed = defaults.quorum();
     return !defaults.hasProvisionJob()
         && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS))
@@ -215,7 +215,7 @@ public record Cluster(
 
   /** Returns the bootstrap host for clients in pods. */
   public String bootstrapHost() {
-    return name() + "-bootstrap" + domain();
+    return name() + "-bootstrap" + hostNameSuffix();
   }
 
   /** Returns the DNS names of brokers and controllers, with wildcards for per-pod names. */
@@ -223,15 +223,15 @@ public record Cluster(
     String local = "." + namespace();
     List<String> names = new ArrayList<>(List.of(name() + "-bootstrap"));
     for (String service : List.of("*." + name(), name() + "-bootstrap")) {
-      names.addAll(List.of(service + domain(), service + local + ".svc", service + local));
+      names.addAll(List.of(service + hostNameSuffix(), service + local + ".svc", service + local));
     }
     listenersFor(Listener.Purpose.EXTERNAL)
-        .forEach(listener -> names.addAll(listener.exposure().orElseThrow().names()));
+        .forEach(listener -> names.addAll(listener.exposure().orElseThrow().certificateDnsNames()));
     return List.copyOf(new LinkedHashSet<>(names));
   }
 
   /** Returns the IPv4 addresses of the external listeners that use the cluster's certificate. */
-  public List<String> addresses() {
+  public List<String> certificateIpAddresses() {
     return listenersFor(Listener.Purpose.EXTERNAL).stream()
         .map(listener -> listener.exposure().orElseThrow())
         .filter(exposure -> exposure.isAddress() && exposure.certificate().isEmpty())
@@ -241,7 +241,7 @@ public record Cluster(
   }
 
   /** Returns the suffix of every pod host name: {@code .<namespace>.svc.<domain>}. */
-  private String domain() {
+  private String hostNameSuffix() {
     String host = nodes().get(0).host();
     return host.substring(host.indexOf('.') + 1 + name().length());
   }

@@ -82,7 +82,7 @@ public final class ClusterResolver {
   }
 
   private Optional<Cluster> resolve() {
-    Optional<KafkaRelease> known = release();
+    Optional<KafkaRelease> known = resolveRelease();
     List<Listener> listeners = new ListenerResolver(spec, findings).resolve();
     new NameChecks(defaults.quorum().isScaledUp(), findings).check(file);
     if (known.isEmpty()) {
@@ -159,7 +159,7 @@ public final class ClusterResolver {
     }
   }
 
-  private Optional<KafkaRelease> release() {
+  private Optional<KafkaRelease> resolveRelease() {
     String version = spec.value(KafkaSpec.VERSION);
     Optional<KafkaRelease> release = KafkaReleases.find(version);
     if (release.isEmpty()) {
@@ -167,7 +167,7 @@ public final class ClusterResolver {
           UNSUPPORTED_VERSION,
           spec.get(KafkaSpec.VERSION).place(),
           "unsupported Kafka release %s; supported are %s"
-              .formatted(version, KafkaReleases.supported()),
+              .formatted(version, KafkaReleases.describeSupportedRanges()),
           "write version: " + KafkaReleases.nearest(version).version());
     } else if (!release.get().isKnown()) {
       findings.add(new Finding(
@@ -183,7 +183,7 @@ public final class ClusterResolver {
 
   private void checkMetadataVersion(KafkaRelease release) {
     spec.find(KafkaSpec.METADATA_VERSION)
-        .ifPresent(written -> MetadataVersions.problem(release, written.value())
+        .ifPresent(written -> MetadataVersions.findProblem(release, written.value())
             .ifPresent(problem -> findings.add(WRONG_TYPE, written.place(), problem, "")));
   }
 
@@ -204,12 +204,13 @@ public final class ClusterResolver {
   }
 
   private void checkClusterId(Located<String> written) {
-    Optional<String> problem = ClusterIds.problem(written.value());
+    Optional<String> problem = ClusterIds.findProblem(written.value());
     if (problem.isPresent()) {
       findings.add(
           CompilerRules.CLUSTER_ID_INVALID,
           written.place(),
-          "the cluster id \"%s\" %s".formatted(Texts.shown(written.value()), problem.get()),
+          "the cluster id \"%s\" %s"
+              .formatted(Texts.shortenForDisplay(written.value()), problem.get()),
           "remove it to have one derived, or copy the one that mvn kafka-k3s:init -Dkafka-k3s.file=new.yaml"
               + " writes");
     }
@@ -217,8 +218,8 @@ public final class ClusterResolver {
 
   /**
    * Reports an error if kafka.yaml would form a new cluster on existing volumes. The brokers would
-   * rename every partition directory that the new cluster's metadata does not list to {@code
-   * *-stray}.
+   * rename every partition directory that the new cluster's metadata does not list to
+   * {@code *-stray}.
    */
   private void rejectNewClusterOnOldDisks(Place logDir) {
     if (spec.find(KafkaSpec.CLUSTER_ID).isEmpty()) {
@@ -250,7 +251,7 @@ public final class ClusterResolver {
             WRONG_TYPE,
             pod.place(),
             "reformat contains \"%s\", which is not a pod of this cluster".formatted(pod.value()),
-            NearestName.hint(pod.value(), pods));
+            NearestName.didYouMeanHint(pod.value(), pods));
       }
     }
   }

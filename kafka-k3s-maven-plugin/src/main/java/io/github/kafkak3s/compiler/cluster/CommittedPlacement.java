@@ -8,12 +8,12 @@ import java.util.Set;
  * with kafka.yaml to determine what has changed.
  *
  * @param brokers the node id of each broker pod, including pods of pools that were removed from
- * kafka.yaml
+ *     kafka.yaml
  * @param addedOrDraining the node ids in the {@code added} and {@code drain} lines of the
- * provisioner's state file
+ *     provisioner's state file
  * @param removed the node ids in the {@code removed} lines of the provisioner's state file
  * @param factors for each declared topic, the highest replication factor that the topic may still
- * have
+ *     have
  * @param internalFactors the replication factors of Kafka's internal topics, by config property
  * @param raisesInternalTopics whether the provisioner already adds replicas to the internal topics
  */

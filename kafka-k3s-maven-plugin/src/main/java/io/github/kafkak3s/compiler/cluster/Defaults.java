@@ -11,12 +11,12 @@ import java.util.Map;
  *
  * @param level the bundle's defaults version, which is upgraded when all Kafka pods restart anyway
  * @param formed the defaults version with which the cluster was first deployed; it never changes,
- * and is used to withhold newer defaults that could delete existing records
+ *     and is used to withhold newer defaults that could delete existing records
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
- * manifests change anyway
+ *     manifests change anyway
  * @param quorum the quorum of the running cluster
  * @param hasFirstPolicy whether the bundle has the first version of the admission policy, which is
- * replaced with the next change of a StatefulSet
+ *     replaced with the next change of a StatefulSet
  * @param releasedJars the committed jars that the bundle keeps instead of the current jars
  */
 public record Defaults(
@@ -120,42 +120,42 @@ public record Defaults(
   }
 
   /**
-   * Returns a copy that is upgraded to the next defaults version and uses the current {@code
-   * node.jar}.
+   * Returns a copy that is upgraded to the next defaults version and uses the current
+   * {@code node.jar}.
    */
-  public Defaults next() {
+  public Defaults withNextLevel() {
     Level next = Level.ofNumber(level.number() + 1);
-    Defaults moved =
-        new Defaults(next, formed, provisioner, quorum, hasFirstPolicy, without(Program.NODE));
-    return moved.since(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
+    Defaults moved = new Defaults(
+        next, formed, provisioner, quorum, hasFirstPolicy, releasedJarsWithout(Program.NODE));
+    return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
   /** Returns a copy with the given quorum. */
-  public Defaults with(FormedQuorum other) {
+  public Defaults withQuorum(FormedQuorum other) {
     return new Defaults(level, formed, provisioner, other, hasFirstPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
-  public Defaults keeping(Provisioner kept, Map<Program, Program.Jar> jars) {
+  public Defaults withProvisionerAndJars(Provisioner kept, Map<Program, Program.Jar> jars) {
     return new Defaults(level, formed, kept, quorum, hasFirstPolicy, Map.copyOf(jars));
   }
 
   public Defaults withCurrentProvisioner() {
-    return keeping(Provisioner.CURRENT, without(Program.PROVISION));
+    return withProvisionerAndJars(Provisioner.CURRENT, releasedJarsWithout(Program.PROVISION));
   }
 
   public Defaults withFirstPolicy(boolean isFirst) {
     return new Defaults(level, formed, provisioner, quorum, isFirst, releasedJars);
   }
 
-  private Map<Program, Program.Jar> without(Program program) {
+  private Map<Program, Program.Jar> releasedJarsWithout(Program program) {
     Map<Program, Program.Jar> jars = new HashMap<>(releasedJars);
     jars.remove(program);
     return Map.copyOf(jars);
   }
 
   /** Returns whether the bundle uses the given defaults version or a later one. */
-  public boolean since(Level wanted) {
+  public boolean isAtLeast(Level wanted) {
     return level.compareTo(wanted) >= 0;
   }
 
@@ -176,13 +176,13 @@ public record Defaults(
    * would restart all pods.
    */
   boolean bootstrapsAutomatically(KafkaRelease release) {
-    return since(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
+    return isAtLeast(quorum.isGuardedByPolicy() ? Level.READINESS_AGENT : Level.SAFER_STARTUP)
         && release.has(Threshold.GUARDED_FORMAT);
   }
 
   /** Returns whether controllers can be added to the running cluster. */
   boolean allowsNewControllers() {
-    return since(Level.PROVISIONER_DEPLOYMENT);
+    return isAtLeast(Level.PROVISIONER_DEPLOYMENT);
   }
 
   /** Returns whether partitions are limited to their share of the disk by default. */
@@ -192,6 +192,6 @@ public record Defaults(
 
   /** Returns whether the bundle may contain the Namespace {@code default} or {@code kube-*}. */
   boolean createsSystemNamespaces() {
-    return !since(Level.SAFER_STARTUP);
+    return !isAtLeast(Level.SAFER_STARTUP);
   }
 }

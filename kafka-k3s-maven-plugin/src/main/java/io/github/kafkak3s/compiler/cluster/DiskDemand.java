@@ -52,9 +52,9 @@ final class DiskDemand {
     String limit = TieredTopics.diskLimitProperty(config);
     boolean isOwn = config.containsKey(limit);
     Place place = isOwn ? topic.value().value(TopicSpec.CONFIG).get(limit).place() : topic.place();
-    long bytes = defaults.number(config, limit);
+    long bytes = defaults.longValue(config, limit);
     if (bytes >= 0) {
-      double needed = ((double) bytes + defaults.number(config, "segment.bytes")) / MEBI * count;
+      double needed = ((double) bytes + defaults.longValue(config, "segment.bytes")) / MEBI * count;
       own += isOwn ? (double) bytes / MEBI * count : 0;
       all += needed;
       replicas += count;
@@ -83,12 +83,13 @@ final class DiskDemand {
           Quantity.of(pool.storage().size()).mebibytes() * pool.storage().volumes();
       disks += disk * pool.nodes().size();
       smallest = Math.min(smallest, disk);
-      isWritten |= Retention.isWritten(spec, pool);
+      isWritten |= Retention.isRetentionSizeConfigured(spec, pool);
     }
     // Kafka spreads replicas evenly across brokers, regardless of disk size.
     long brokers = Math.min(Pool.nodesOf(pools).size(), replicas);
     if (isWritten && brokers > 0 && all / brokers > smallest) {
-      RetentionLimits fit = RetentionLimits.fitting(smallest, (replicas + brokers - 1) / brokers);
+      RetentionLimits fit =
+          RetentionLimits.forDiskSize(smallest, (replicas + brokers - 1) / brokers);
       findings.add(
           own >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
           largestTopicPlace,

@@ -19,7 +19,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
   void check() {
     cluster
         .spec()
-        .given(KafkaSpec.REBALANCE)
+        .optionalValue(KafkaSpec.REBALANCE)
         .flatMap(rebalance -> rebalance.find(RebalanceSpec.THROTTLE))
         .ifPresent(this::checkThrottle);
     List<Located<String>> drain = cluster.spec().value(KafkaSpec.DRAIN);
@@ -53,7 +53,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
           WRONG_TYPE,
           throttle.place(),
           "throttle is %s bytes per second, but must be between 1Ki and 1Ti"
-              .formatted(throttle.value().canonical()),
+              .formatted(throttle.value().toCanonicalForm()),
           "write a size with its unit, such as 20Mi");
     }
   }
@@ -65,7 +65,7 @@ record DrainChecks(Cluster cluster, Findings findings, List<String> notes) {
     String help = wasBroker
         ? "drain and remove a broker in separate commits: keep it in nodePools until it is empty,"
             + " then remove it from both nodePools and drain"
-        : NearestName.hint(pod.value(), brokers);
+        : NearestName.didYouMeanHint(pod.value(), brokers);
     findings.add(
         WRONG_TYPE,
         pod.place(),

@@ -37,7 +37,7 @@ public record Exposure(ExposureType type, String host, int port, Optional<String
    * Returns the DNS names that the cluster's certificate needs for this listener, with a wildcard
    * for per-broker names.
    */
-  List<String> names() {
+  List<String> certificateDnsNames() {
     if (isAddress() || certificate.isPresent()) {
       return List.of();
     }

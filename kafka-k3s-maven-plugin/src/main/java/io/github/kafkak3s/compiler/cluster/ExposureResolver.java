@@ -71,8 +71,8 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     Exposure exposure = new Exposure(
         type,
         expose.value(ExposeSpec.HOST),
-        expose.given(ExposeSpec.PORT).orElse(defaultPort),
-        listener.given(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value));
+        expose.optionalValue(ExposeSpec.PORT).orElse(defaultPort),
+        listener.optionalValue(ListenerSpec.TLS).flatMap(ListenerTls::secret).map(Located::value));
     if (!exposure.sharesHost() && exposure.isAddress()) {
       findings.add(
           WRONG_TYPE,
@@ -86,7 +86,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
 
   private boolean isServedByK3s() {
     return spec.find(KafkaSpec.TARGET)
-        .flatMap(target -> target.value().given(TargetSpec.LOAD_BALANCER))
+        .flatMap(target -> target.value().optionalValue(TargetSpec.LOAD_BALANCER))
         .filter(server -> !server.equals("servicelb"))
         .isEmpty();
   }

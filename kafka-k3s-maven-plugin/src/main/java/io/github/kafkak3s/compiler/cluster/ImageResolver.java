@@ -25,14 +25,15 @@ final class ImageResolver {
     if (spec.find(ImageSpec.TAG).isEmpty()) {
       return release;
     }
-    return KafkaImage.ofCluster(spec.value(ImageSpec.REPOSITORY))
+    return KafkaImage.findIfSupported(spec.value(ImageSpec.REPOSITORY))
         .flatMap(contract -> contract.release(spec.value(ImageSpec.TAG)))
-        .filter(tagged -> tagged.line().equals(release.line()) && !tagged.equals(release))
+        .filter(tagged ->
+            tagged.minorVersion().equals(release.minorVersion()) && !tagged.equals(release))
         .orElse(release);
   }
 
   static Optional<Image> resolve(ImageSpec spec, KafkaRelease release, Findings findings) {
-    Optional<KafkaImage> contract = KafkaImage.ofCluster(spec.value(ImageSpec.REPOSITORY));
+    Optional<KafkaImage> contract = KafkaImage.findIfSupported(spec.value(ImageSpec.REPOSITORY));
     if (contract.isEmpty()) {
       findings.add(
           WRONG_TYPE,
@@ -49,7 +50,7 @@ final class ImageResolver {
           "set the tag");
       return Optional.empty();
     }
-    String tag = spec.given(ImageSpec.TAG).orElse(release.version());
+    String tag = spec.optionalValue(ImageSpec.TAG).orElse(release.version());
     if (spec.find(ImageSpec.TAG).isPresent()) {
       Optional<String> misfit = contract.get().versionMismatch(tag, release);
       if (misfit.isPresent()) {
@@ -74,7 +75,7 @@ final class ImageResolver {
         spec.find(ImageSpec.DIGEST).isPresent() ? "@" + spec.value(ImageSpec.DIGEST) : "";
     return Optional.of(new Image(
         contract.get(),
-        qualified(spec.value(ImageSpec.REPOSITORY)) + ":" + tag + digest,
+        withDefaultRegistry(spec.value(ImageSpec.REPOSITORY)) + ":" + tag + digest,
         spec.value(ImageSpec.PULL_POLICY),
         Located.values(spec.value(ImageSpec.PULL_SECRETS))));
   }
@@ -82,7 +83,7 @@ final class ImageResolver {
   /**
    * Prefixes a repository that has no registry with {@code docker.io}, as container runtimes do.
    */
-  static String qualified(String repository) {
+  static String withDefaultRegistry(String repository) {
     int slash = repository.indexOf('/');
     String first = slash < 0 ? "" : repository.substring(0, slash);
     boolean registry = first.contains(".") || first.contains(":") || first.equals("localhost");

@@ -65,10 +65,10 @@ final class ListenerResolver {
     for (Purpose purpose : List.of(Purpose.BROKERS, Purpose.CLIENTS, Purpose.CONTROLLERS)) {
       addDefaults(purpose);
       for (boolean isEncrypted : List.of(false, true)) {
-        rejectSeveral(purpose, isEncrypted);
+        rejectMultipleNodeListeners(purpose, isEncrypted);
       }
     }
-    rejectClashes();
+    rejectPortAndNameConflicts();
     boolean isTlsUsed = plaintext.filter(state -> state != Plaintext.USED).isPresent();
     return declared.stream()
         .map(Declared::listener)
@@ -81,11 +81,11 @@ final class ListenerResolver {
   private Declared declared(String name, Located<ListenerSpec> located) {
     ListenerSpec listener = located.value();
     boolean isEncrypted = listener
-        .given(ListenerSpec.TLS)
+        .optionalValue(ListenerSpec.TLS)
         .map(ListenerTls::isEncrypted)
         .orElse(plaintext.isPresent());
     Optional<Located<String>> certificate =
-        listener.given(ListenerSpec.TLS).flatMap(ListenerTls::secret);
+        listener.optionalValue(ListenerSpec.TLS).flatMap(ListenerTls::secret);
     if (certificate.isPresent() && listener.find(ListenerSpec.EXPOSE).isEmpty()) {
       findings.add(
           WRONG_TYPE,
@@ -115,7 +115,7 @@ final class ListenerResolver {
           "remove tls: false; only a running cluster that moves to TLS has plaintext listeners, with"
               + " spec.tls.plaintext");
     }
-    Optional<Authentication> own = listener.given(ListenerSpec.AUTHENTICATION);
+    Optional<Authentication> own = listener.optionalValue(ListenerSpec.AUTHENTICATION);
     if (own.equals(Optional.of(Authentication.OAUTH)) && (isForNodes(purpose) || !isEncrypted)) {
       findings.add(
           WRONG_TYPE,
@@ -143,11 +143,11 @@ final class ListenerResolver {
   }
 
   private void addDefaults(Purpose purpose) {
-    if (hasPlaintext() && of(purpose, false).isEmpty()) {
+    if (hasPlaintext() && listenersMatching(purpose, false).isEmpty()) {
       addDefault(purpose, false);
     }
-    boolean isReplaced = !hasPlaintext() && !of(purpose, false).isEmpty();
-    if (plaintext.isPresent() && !isReplaced && of(purpose, true).isEmpty()) {
+    boolean isReplaced = !hasPlaintext() && !listenersMatching(purpose, false).isEmpty();
+    if (plaintext.isPresent() && !isReplaced && listenersMatching(purpose, true).isEmpty()) {
       addDefault(purpose, true);
     }
   }
@@ -167,7 +167,7 @@ final class ListenerResolver {
     declared.add(defaults++, new Declared(listener, spec.place(), spec.place()));
   }
 
-  private List<Declared> of(Purpose purpose, boolean isEncrypted) {
+  private List<Declared> listenersMatching(Purpose purpose, boolean isEncrypted) {
     return declared.stream()
         .filter(each ->
             each.listener().purpose() == purpose && each.listener().isEncrypted() == isEncrypted)
@@ -195,8 +195,8 @@ final class ListenerResolver {
         name, port, purpose, Listener.portName(name), isEncrypted, authentication, exposure);
   }
 
-  private void rejectSeveral(Purpose purpose, boolean isEncrypted) {
-    List<Declared> same = of(purpose, isEncrypted);
+  private void rejectMultipleNodeListeners(Purpose purpose, boolean isEncrypted) {
+    List<Declared> same = listenersMatching(purpose, isEncrypted);
     if (!isForNodes(purpose) || same.isEmpty()) {
       return;
     }
@@ -211,7 +211,7 @@ final class ListenerResolver {
     }
   }
 
-  private void rejectClashes() {
+  private void rejectPortAndNameConflicts() {
     Map<Integer, String> ports = new HashMap<>();
     Map<String, String> portNames = new HashMap<>();
     for (Declared each : declared) {

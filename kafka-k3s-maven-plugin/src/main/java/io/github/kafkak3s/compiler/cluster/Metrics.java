@@ -19,17 +19,17 @@ public record Metrics(MetricsSpec spec) {
 
   /** Returns the exporter image, or empty if the exporter is disabled. */
   public Optional<String> exporter() {
-    return spec.exporter().map(ImageResolver::qualified);
+    return spec.exporter().map(ImageResolver::withDefaultRegistry);
   }
 
   /** Returns the port of the JMX exporter agent in the Kafka pods, if configured. */
   public Optional<Integer> jmxPort() {
-    return spec.given(MetricsSpec.JMX_PORT);
+    return spec.optionalValue(MetricsSpec.JMX_PORT);
   }
 
   /** Returns the namespaces that may read the metrics; empty for every namespace. */
   public List<String> namespaces() {
-    return NetworkPolicySpec.Client.namespaces(spec.given(MetricsSpec.CLIENTS));
+    return NetworkPolicySpec.Client.distinctNamespacesOf(spec.optionalValue(MetricsSpec.CLIENTS));
   }
 
   /** Returns whether Prometheus discovers the pods through a PodMonitor instead of annotations. */

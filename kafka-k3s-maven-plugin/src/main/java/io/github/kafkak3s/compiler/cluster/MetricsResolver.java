@@ -68,7 +68,7 @@ record MetricsResolver(Findings findings) {
   }
 
   /** Returns the exporter's Kafka user if clients must authenticate. */
-  static Optional<User> user(KafkaSpec spec, Findings findings) {
+  static Optional<User> resolveExporterUser(KafkaSpec spec, Findings findings) {
     if (!hasUser(spec)) {
       return Optional.empty();
     }

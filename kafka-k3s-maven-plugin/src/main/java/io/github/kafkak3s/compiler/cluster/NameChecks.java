@@ -73,8 +73,9 @@ record NameChecks(boolean isDynamic, Findings findings) {
         file.spec().value(KafkaSpec.NODE_POOLS).entrySet()) {
       checkPool(file, pool.getKey(), pool.getValue());
     }
-    reject(file.metadata().value(Metadata.LABELS), OWN_LABEL, "the compiler's own label");
-    reject(
+    rejectReservedKeys(
+        file.metadata().value(Metadata.LABELS), OWN_LABEL, "the compiler's own label");
+    rejectReservedKeys(
         file.metadata().value(Metadata.ANNOTATIONS),
         PLUGIN_KEYS + "|" + PROTECTION,
         "an annotation that protects objects from being pruned or rewritten");
@@ -108,17 +109,17 @@ record NameChecks(boolean isDynamic, Findings findings) {
     String object = Pool.objectName(file.name(), poolName);
     checkLength(object, "the StatefulSet", LABEL - REVISION_HASH_LENGTH, pool.place());
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
-    checkLength(PoolResolver.host(file, lastPod), "the host", DNS_NAME, pool.place());
+    checkLength(PoolResolver.hostNameOf(file, lastPod), "the host", DNS_NAME, pool.place());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
       if (written.value().find(ListenerSpec.EXPOSE).isPresent()) {
         checkLength(lastPod + "-" + Listener.portName(listener), "a Service", LABEL, pool.place());
       }
     });
-    reject(
+    rejectReservedKeys(
         pool.value().value(PoolSpec.POD_LABELS),
         OWN_LABEL + "|" + SET_BY_KUBERNETES,
         "a label that the compiler or Kubernetes sets");
-    reject(
+    rejectReservedKeys(
         pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");
   }
 
@@ -134,7 +135,8 @@ record NameChecks(boolean isDynamic, Findings findings) {
   }
 
   /** Reports the labels or annotations whose key matches a pattern. */
-  private void reject(Map<String, Located<String>> entries, String keys, String because) {
+  private void rejectReservedKeys(
+      Map<String, Located<String>> entries, String keys, String because) {
     for (Map.Entry<String, Located<String>> entry : entries.entrySet()) {
       if (entry.getKey().matches(keys)) {
         findings.add(

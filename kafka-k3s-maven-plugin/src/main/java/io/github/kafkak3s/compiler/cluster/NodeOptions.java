@@ -29,7 +29,7 @@ record NodeOptions(
     Map<String, String> config,
     Replication replication) {
   /** Merges {@code spec.config} with a pool's config. The pool's values take precedence. */
-  static Map<String, String> merged(Map<String, Option> cluster, Map<String, Option> pool) {
+  static Map<String, String> mergeConfigs(Map<String, Option> cluster, Map<String, Option> pool) {
     Map<String, String> merged = new TreeMap<>();
     for (Map<String, Option> config : List.of(cluster, pool)) {
       for (Map.Entry<String, Option> option : config.entrySet()) {
@@ -54,7 +54,7 @@ record NodeOptions(
       }
       // A controller that joins a dynamic quorum must advertise its own address.
       if (listener.isOpenedBy(roles) && (!forControllers || quorum.isDynamic())) {
-        advertised.add(listener.name() + "://" + address(listener, id, pod, host));
+        advertised.add(listener.name() + "://" + advertisedAddress(listener, id, pod, host));
       }
       // Brokers also map the controller listener, because they connect to it.
       if (forControllers || broker) {
@@ -62,17 +62,22 @@ record NodeOptions(
       }
     }
     Map<String, String> options = new LinkedHashMap<>();
-    options.put("process.roles", String.join(",", roles.stream().map(Role::word).toList()));
+    options.put(
+        "process.roles", String.join(",", roles.stream().map(Role::configValue).toList()));
     options.put("node.id", Integer.toString(id));
     options.putAll(quorum.options(pod, roles.contains(Role.CONTROLLER)));
-    options.put("controller.listener.names", String.join(",", names(Listener.Purpose.CONTROLLERS)));
+    options.put(
+        "controller.listener.names",
+        String.join(",", listenerNamesFor(Listener.Purpose.CONTROLLERS)));
     options.put("listeners", bound.toString());
     if (advertised.length() > 0) {
       options.put("advertised.listeners", advertised.toString());
     }
     options.put("listener.security.protocol.map", protocols.toString());
     if (broker) {
-      options.put("inter.broker.listener.name", names(Listener.Purpose.BROKERS).get(0));
+      options.put(
+          "inter.broker.listener.name",
+          listenerNamesFor(Listener.Purpose.BROKERS).get(0));
       if (zone.isPresent()) {
         options.put("broker.rack", zone.get());
       }
@@ -98,7 +103,7 @@ record NodeOptions(
     return options;
   }
 
-  private static String address(Listener listener, int id, String pod, String host) {
+  private static String advertisedAddress(Listener listener, int id, String pod, String host) {
     return listener
         .exposure()
         .map(exposure -> exposure.hostOf(pod) + ":" + exposure.portOf(id))
@@ -106,7 +111,7 @@ record NodeOptions(
   }
 
   /** Returns the listener names for a purpose. Kafka nodes connect to the first. */
-  private List<String> names(Listener.Purpose purpose) {
+  private List<String> listenerNamesFor(Listener.Purpose purpose) {
     return Listener.withPurpose(listeners, purpose).stream().map(Listener::name).toList();
   }
 }

@@ -69,9 +69,9 @@ public record OAuth(
   static Optional<OAuth> of(OAuthSpec spec) {
     String issuer = spec.value(OAuthSpec.ISSUER);
     String audience = spec.value(OAuthSpec.AUDIENCE);
-    Optional<String> keys = spec.given(OAuthSpec.JWKS);
-    Optional<String> tokens = spec.given(OAuthSpec.TOKEN);
-    Optional<String> scope = spec.given(OAuthSpec.SCOPE);
+    Optional<String> keys = spec.optionalValue(OAuthSpec.JWKS);
+    Optional<String> tokens = spec.optionalValue(OAuthSpec.TOKEN);
+    Optional<String> scope = spec.optionalValue(OAuthSpec.SCOPE);
     String claim = "sub";
     for (Provider provider : Provider.values()) {
       Matcher known = provider.issuer.matcher(issuer);
@@ -90,11 +90,11 @@ public record OAuth(
     return Optional.of(new OAuth(
         issuer,
         audience,
-        spec.given(OAuthSpec.USERNAME_CLAIM).orElse(claim),
+        spec.optionalValue(OAuthSpec.USERNAME_CLAIM).orElse(claim),
         keys.get(),
         tokens,
         scope,
-        spec.given(OAuthSpec.CERTIFICATE_AUTHORITY)
+        spec.optionalValue(OAuthSpec.CERTIFICATE_AUTHORITY)
             .map(pem -> pem.strip().replaceAll("\\s+", " "))));
   }
 
@@ -123,7 +123,7 @@ public record OAuth(
   }
 
   /** Returns the token validation properties for a node with an OAuth listener. */
-  Map<String, String> validation() {
+  Map<String, String> tokenValidationProperties() {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("sasl.oauthbearer.expected.issuer", issuer);
     options.put("sasl.oauthbearer.expected.audience", audience);
@@ -148,7 +148,7 @@ public record OAuth(
     // the broker itself. That token never leaves the broker.
     options.put(
         own + "sasl.jaas.config",
-        login(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
+        buildJaasConfig(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
         CLASSES + "OAuthBearerValidatorCallbackHandler");
@@ -163,7 +163,7 @@ public record OAuth(
    *
    * @param clientId the client id registered with the provider
    */
-  public Map<String, String> client(String clientId) {
+  public Map<String, String> clientProperties(String clientId) {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("security.protocol", "SASL_SSL");
     options.put("sasl.mechanism", MECHANISM);
@@ -175,12 +175,12 @@ public record OAuth(
         "org.apache.kafka.common.config.provider.EnvVarConfigProvider");
     options.put(
         "sasl.jaas.config",
-        login(" clientId=\"%s\" clientSecret=\"${env:OAUTH_CLIENT_SECRET}\"%s"
+        buildJaasConfig(" clientId=\"%s\" clientSecret=\"${env:OAUTH_CLIENT_SECRET}\"%s"
             .formatted(clientId, scope.map(" scope=\"%s\""::formatted).orElse(""))));
     return options;
   }
 
-  private String login(String more) {
+  private String buildJaasConfig(String more) {
     return CLASSES + "OAuthBearerLoginModule required" + more
         + authority
             .map(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=\"%s\""::formatted)

@@ -26,7 +26,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
           + "(?:.*,)?\\s*(PLAIN|GSSAPI|SCRAM-SHA-256)\\s*(?:,|$))");
 
   void check(Map<String, Option> config) {
-    Map<String, String> file = NodeOptions.merged(config, Map.of());
+    Map<String, String> file = NodeOptions.mergeConfigs(config, Map.of());
     for (Map.Entry<String, Option> option : config.entrySet()) {
       check(option.getKey(), option.getValue(), file);
     }
@@ -35,7 +35,8 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   private void check(String name, Option option, Map<String, String> file) {
     String field = ComputedOptions.fieldFor(name).orElse(null);
     if (field != null) {
-      reportOwned(name, option, option.text().contains("OAUTHBEARER") ? "spec.oauth" : field);
+      reportComputedProperty(
+          name, option, option.text().contains("OAUTHBEARER") ? "spec.oauth" : field);
       return;
     }
     OptionStatus status = catalogue.status(OptionKind.BROKER, name, file);
@@ -52,7 +53,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
    * Reports a computed property. Unsupported SASL mechanisms get their own message, because no
    * field can enable them.
    */
-  private void reportOwned(String name, Option option, String field) {
+  private void reportComputedProperty(String name, Option option, String field) {
     Matcher other = OTHER_MECHANISM.matcher(name + "=" + option.text());
     if (other.find()) {
       findings.add(
@@ -76,7 +77,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
       PlaintextSecrets.report(name, option.keyPlace(), findings);
       return;
     }
-    Optional<String> problem = definition.problem(option.text());
+    Optional<String> problem = definition.findProblem(option.text());
     if (problem.isPresent()) {
       findings.add(
           CompilerRules.INVALID_OPTION_VALUE,

@@ -41,7 +41,7 @@ record PoolResolver(
     }
   }
 
-  static String host(KafkaFile file, String pod) {
+  static String hostNameOf(KafkaFile file, String pod) {
     return String.join(
         ".",
         pod,
@@ -57,26 +57,26 @@ record PoolResolver(
    */
   List<Pool> resolve(String image) {
     int before = findings.errorCount();
-    List<Numbered> numbered = number();
+    List<Numbered> numbered = assignNodeIds();
     rejectOverlaps(numbered);
-    rejectMissing(Role.CONTROLLER, "no quorum can form, so no broker starts");
-    rejectMissing(Role.BROKER, "the cluster cannot store records");
+    rejectMissingRole(Role.CONTROLLER, "no quorum can form, so no broker starts");
+    rejectMissingRole(Role.BROKER, "the cluster cannot store records");
     if (findings.errorCount() > before) {
       return List.of();
     }
-    Quorum quorum = quorum(numbered, image);
+    Quorum quorum = resolveQuorum(numbered, image);
     int brokers = 0;
     for (Numbered pool : numbered) {
       brokers += pool.roles().contains(Role.BROKER) ? pool.spec().value(PoolSpec.REPLICAS) : 0;
     }
     List<Pool> pools = new ArrayList<>();
     for (Numbered pool : numbered) {
-      pools.add(pool(pool, quorum, brokers));
+      pools.add(resolvePool(pool, quorum, brokers));
     }
     return List.copyOf(pools);
   }
 
-  private List<Numbered> number() {
+  private List<Numbered> assignNodeIds() {
     Map<String, Located<PoolSpec>> pools = file.spec().value(KafkaSpec.NODE_POOLS);
     List<Numbered> numbered = new ArrayList<>();
     for (Map.Entry<String, Located<PoolSpec>> entry : pools.entrySet()) {
@@ -92,7 +92,7 @@ record PoolResolver(
             "firstNodeId: 0 for the first pool, 100 for the next, and so on");
       }
       numbered.add(new Numbered(
-          name, pool, roles(pool), pool.given(PoolSpec.FIRST_NODE_ID).orElse(0)));
+          name, pool, roles(pool), pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
     }
     return numbered;
   }
@@ -104,7 +104,7 @@ record PoolResolver(
         findings.add(
             WRONG_TYPE,
             role.place(),
-            "duplicate role %s".formatted(role.value().word()),
+            "duplicate role %s".formatted(role.value().configValue()),
             "remove one");
       }
     }
@@ -145,18 +145,18 @@ record PoolResolver(
     }
   }
 
-  private void rejectMissing(Role role, String consequence) {
-    if (file.spec().firstPool(role).isPresent()) {
+  private void rejectMissingRole(Role role, String consequence) {
+    if (file.spec().firstPoolWithRole(role).isPresent()) {
       return;
     }
     findings.add(
         CompilerRules.MISSING_ROLE,
         file.spec().get(KafkaSpec.NODE_POOLS).place(),
-        "no pool has the role %s: %s".formatted(role.word(), consequence),
-        "add %s to the roles of a pool".formatted(role.word()));
+        "no pool has the role %s: %s".formatted(role.configValue(), consequence),
+        "add %s to the roles of a pool".formatted(role.configValue()));
   }
 
-  private Quorum quorum(List<Numbered> pools, String image) {
+  private Quorum resolveQuorum(List<Numbered> pools, String image) {
     int port =
         Listener.withPurpose(listeners, Listener.Purpose.CONTROLLERS).get(0).port();
     Map<Integer, Voter> voters = new TreeMap<>();
@@ -164,7 +164,7 @@ record PoolResolver(
       if (pool.roles().contains(Role.CONTROLLER)) {
         for (int i = 0; i < pool.spec().value(PoolSpec.REPLICAS); i++) {
           int id = pool.firstNodeId() + i;
-          voters.put(id, new Voter(id, host(file, podName(pool, i)), port));
+          voters.put(id, new Voter(id, hostNameOf(file, podName(pool, i)), port));
         }
       }
     }
@@ -180,23 +180,25 @@ record PoolResolver(
     return Pool.objectName(file.name(), pool.name()) + "-" + ordinal;
   }
 
-  private Pool pool(Numbered numbered, Quorum quorum, int brokers) {
+  private Pool resolvePool(Numbered numbered, Quorum quorum, int brokers) {
     PoolSpec pool = numbered.spec();
     Storage storage = new Storage(
-        pool.value(PoolSpec.STORAGE).value(StorageSpec.SIZE).canonical(),
+        pool.value(PoolSpec.STORAGE).value(StorageSpec.SIZE).toCanonicalForm(),
         pool.value(PoolSpec.STORAGE).value(StorageSpec.CLASS),
         pool.value(PoolSpec.STORAGE).value(StorageSpec.VOLUMES),
-        pool.value(PoolSpec.STORAGE).given(StorageSpec.LOG_DIR).orElse(Storage.DEFAULT_DIRECTORY));
+        pool.value(PoolSpec.STORAGE)
+            .optionalValue(StorageSpec.LOG_DIR)
+            .orElse(Storage.DEFAULT_DIRECTORY));
     Map<String, String> config =
-        NodeOptions.merged(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
+        NodeOptions.mergeConfigs(file.spec().value(KafkaSpec.CONFIG), pool.value(PoolSpec.CONFIG));
     Replication replication = Replication.of(release, brokers, config);
     Map<String, String> retention = numbered.roles().contains(Role.BROKER)
             && defaults.limitsRetentionByDisk()
             && file.spec().existingLogDir().isEmpty()
-        ? Retention.options(
+        ? Retention.defaultRetentionProperties(
             new BrokerConfig(config, catalogue),
             storage,
-            replication.partitionsOfTopic(config, brokers))
+            replication.defaultTopicReplicasPerBroker(config, brokers))
         : Map.of();
     NodeOptions options = new NodeOptions(
         file.name(),
@@ -204,7 +206,7 @@ record PoolResolver(
         listeners,
         quorum,
         numbered.roles(),
-        pool.given(PoolSpec.ZONE),
+        pool.optionalValue(PoolSpec.ZONE),
         storage,
         retention,
         config,
@@ -213,7 +215,7 @@ record PoolResolver(
     for (int i = 0; i < pool.value(PoolSpec.REPLICAS); i++) {
       int id = numbered.firstNodeId() + i;
       String pod = podName(numbered, i);
-      String host = host(file, pod);
+      String host = hostNameOf(file, pod);
       nodes.add(new ClusterNode(id, pod, host, options.of(id, pod, host)));
     }
     return new Pool(

@@ -67,6 +67,7 @@ public enum Program {
   /** Returns the jar that was built with this version of the plugin. */
   public Jar jar() {
     String resource = "/io/github/kafkak3s/" + packageName + "/" + fileName();
-    return JARS.computeIfAbsent(this, program -> Jar.of(Resources.bytes(Program.class, resource)));
+    return JARS.computeIfAbsent(
+        this, program -> Jar.of(Resources.readBytes(Program.class, resource)));
   }
 }

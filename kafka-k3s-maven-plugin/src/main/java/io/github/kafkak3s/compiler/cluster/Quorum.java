@@ -39,7 +39,7 @@ record Quorum(
   Quorum dynamicIfScalingUp(String image) {
     Set<String> present = new HashSet<>();
     formed.voters().values().forEach(list -> present.addAll(CommaList.split(list)));
-    Set<String> wanted = voters();
+    Set<String> wanted = voterStrings();
     boolean grows = !present.isEmpty()
         && present.size() < wanted.size()
         && wanted.containsAll(present)
@@ -50,7 +50,7 @@ record Quorum(
     return new Quorum(controllers, formed, isDynamic || grows, release);
   }
 
-  private Set<String> voters() {
+  private Set<String> voterStrings() {
     return controllers.stream().map(Voter::toString).collect(Collectors.toSet());
   }
 
@@ -63,7 +63,7 @@ record Quorum(
       return options;
     }
     String present = formed.voters().getOrDefault(pod, "");
-    boolean hasLeft = !voters().containsAll(CommaList.split(present));
+    boolean hasLeft = !voterStrings().containsAll(CommaList.split(present));
     if (!present.isEmpty() && !hasLeft) {
       options.put(VOTERS, present);
     }

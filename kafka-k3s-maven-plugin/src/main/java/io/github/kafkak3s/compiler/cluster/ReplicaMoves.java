@@ -63,7 +63,8 @@ public record ReplicaMoves(
     boolean raisesInternalTopics = committed.raisesInternalTopics()
         || committed.internalFactors().entrySet().stream()
             .anyMatch(was ->
-                Digits.number(options.getOrDefault(was.getKey(), "").strip(), 9) > was.getValue());
+                Digits.parseOrMinusOne(options.getOrDefault(was.getKey(), "").strip(), 9)
+                    > was.getValue());
     return new ReplicaMoves(added, draining, removed, shrinking, raisesInternalTopics);
   }
 

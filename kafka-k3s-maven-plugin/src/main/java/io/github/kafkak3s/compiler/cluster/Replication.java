@@ -46,16 +46,16 @@ public record Replication(List<Setting> settings) {
      * Returns how many replicas can be down without blocking acks=all writes. Kafka caps min ISR at
      * the replication factor.
      */
-    int slack() {
+    int toleratedReplicaFailures() {
       return factor - Math.min(minIsr, factor);
     }
   }
 
   static Replication of(KafkaRelease release, int brokers, Map<String, String> config) {
     int derivedFactor = Math.min(DEFAULT_REPLICATION, Math.max(1, brokers));
-    int defaultFactor = number(config, DEFAULT_FACTOR, derivedFactor);
-    int minIsr = number(config, MIN_ISR, minIsrFor(defaultFactor));
-    int transactionFactor = number(config, TRANSACTION_FACTOR, derivedFactor);
+    int defaultFactor = parseIntProperty(config, DEFAULT_FACTOR, derivedFactor);
+    int minIsr = parseIntProperty(config, MIN_ISR, minIsrFor(defaultFactor));
+    int transactionFactor = parseIntProperty(config, TRANSACTION_FACTOR, derivedFactor);
     // __consumer_offsets uses the cluster's min ISR, so it needs more replicas than that to stay
     // writable during a restart.
     int offsetsFactor =
@@ -67,7 +67,7 @@ public record Replication(List<Setting> settings) {
         "__consumer_offsets",
         true,
         OFFSETS_FACTOR,
-        number(config, OFFSETS_FACTOR, offsetsFactor),
+        parseIntProperty(config, OFFSETS_FACTOR, offsetsFactor),
         MIN_ISR,
         minIsr));
     settings.add(new Setting(
@@ -76,23 +76,25 @@ public record Replication(List<Setting> settings) {
         TRANSACTION_FACTOR,
         transactionFactor,
         TRANSACTION_MIN_ISR,
-        number(config, TRANSACTION_MIN_ISR, internalTopicMinIsr(transactionFactor, minIsr))));
+        parseIntProperty(
+            config, TRANSACTION_MIN_ISR, internalTopicMinIsr(transactionFactor, minIsr))));
     if (release.has(Threshold.SHARE_GROUPS)) {
-      int shareFactor = number(config, SHARE_FACTOR, derivedFactor);
+      int shareFactor = parseIntProperty(config, SHARE_FACTOR, derivedFactor);
       settings.add(new Setting(
           "__share_group_state",
           true,
           SHARE_FACTOR,
           shareFactor,
           SHARE_MIN_ISR,
-          number(config, SHARE_MIN_ISR, internalTopicMinIsr(shareFactor, minIsr))));
+          parseIntProperty(config, SHARE_MIN_ISR, internalTopicMinIsr(shareFactor, minIsr))));
     }
     return new Replication(List.copyOf(settings));
   }
 
   /** Returns the replicas per broker, rounded up, of a topic with default settings. */
-  int partitionsOfTopic(Map<String, String> config, int brokers) {
-    long replicas = (long) number(config, PARTITIONS, 1) * settings.get(0).factor();
+  int defaultTopicReplicasPerBroker(Map<String, String> config, int brokers) {
+    long replicas =
+        (long) parseIntProperty(config, PARTITIONS, 1) * settings.get(0).factor();
     return (int) ((replicas + brokers - 1) / brokers);
   }
 
@@ -125,7 +127,7 @@ public record Replication(List<Setting> settings) {
   /**
    * Parses an integer property. Invalid values are reported elsewhere and treated as unset here.
    */
-  private static int number(Map<String, String> config, String name, int fallback) {
+  private static int parseIntProperty(Map<String, String> config, String name, int fallback) {
     try {
       return config.containsKey(name) ? Integer.parseInt(config.get(name).strip()) : fallback;
     } catch (NumberFormatException e) {

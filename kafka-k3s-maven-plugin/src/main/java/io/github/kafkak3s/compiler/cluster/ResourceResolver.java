@@ -63,17 +63,17 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     Located<Quantity> limit = limits.get(MEMORY);
     long limitMebibytes = limit.value().mebibytes();
     long half = Math.max(MIN_HEAP, Math.min(MAX_HEAP, limitMebibytes / 2));
-    int heap = pool.given(PoolSpec.HEAP).orElse((int) half);
+    int heap = pool.optionalValue(PoolSpec.HEAP).orElse((int) half);
     if (heap >= limitMebibytes) {
       findings.add(new Finding(
           CompilerRules.HEAP_ABOVE_LIMIT,
           Severity.ERROR,
           pool.find(PoolSpec.HEAP).map(Located::place).orElse(limit.place()),
           ("the heap of %sm does not fit into the memory limit of %s: the container would be OOMKilled")
-              .formatted(heap, limit.value().canonical()),
+              .formatted(heap, limit.value().toCanonicalForm()),
           "set resources.limits.memory to at least %sMi, twice the heap".formatted(2L * heap)));
     }
-    return new Resources(canonical(requests), canonical(limits), heap);
+    return new Resources(toCanonicalQuantities(requests), toCanonicalQuantities(limits), heap);
   }
 
   /**
@@ -102,14 +102,14 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
       findings.add(
           WRONG_TYPE,
           cpu.place(),
-          "%s means %s cores".formatted(cpu.value().canonical(), cores),
+          "%s means %s cores".formatted(cpu.value().toCanonicalForm(), cores),
           "write the unit: 500m is half a core");
     }
   }
 
   private void rejectSizeBelowOneMebibyte(Located<Quantity> size) {
     if (size.value().mebibytes() == 0) {
-      String text = size.value().canonical();
+      String text = size.value().toCanonicalForm();
       boolean isMilli = text.endsWith("m");
       findings.add(
           WRONG_TYPE,
@@ -144,18 +144,18 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
           "the %s request %s%s is above the limit %s%s; the API server rejects that"
               .formatted(
                   name,
-                  request.value().canonical(),
+                  request.value().toCanonicalForm(),
                   request.written() ? "" : " (the default)",
-                  limit.value().canonical(),
+                  limit.value().toCanonicalForm(),
                   limit.written() ? "" : " (the default)"),
           "set both resources.requests.%s and resources.limits.%s".formatted(name, name));
     }
   }
 
-  private static Map<String, String> canonical(Map<String, Located<Quantity>> amounts) {
+  private static Map<String, String> toCanonicalQuantities(Map<String, Located<Quantity>> amounts) {
     Map<String, String> texts = new TreeMap<>();
     for (Map.Entry<String, Located<Quantity>> amount : amounts.entrySet()) {
-      texts.put(amount.getKey(), amount.getValue().value().canonical());
+      texts.put(amount.getKey(), amount.getValue().value().toCanonicalForm());
     }
     return texts;
   }

@@ -35,11 +35,12 @@ public final class Retention {
    * @param storage the broker's volumes
    * @param partitions the broker's partition count for a topic with default settings
    */
-  static Map<String, String> options(BrokerConfig config, Storage storage, int partitions) {
+  static Map<String, String> defaultRetentionProperties(
+      BrokerConfig config, Storage storage, int partitions) {
     Map<String, String> options = new LinkedHashMap<>();
     if (config.written().containsKey(BYTES)
         || config.isLongerThanDefault(config.retentionMillis())
-        || config.text("log.cleanup.policy").equals("compact")) {
+        || config.stringValue("log.cleanup.policy").equals("compact")) {
       return options;
     }
     int onVolume = (partitions + storage.volumes() - 1) / storage.volumes();
@@ -48,9 +49,9 @@ public final class Retention {
     // Kafka never deletes the active segment, so its default segment size is too large for a small
     // volume.
     boolean isWritten = config.written().containsKey(SEGMENT);
-    long written = isWritten ? config.number(SEGMENT) / MEBI : 0;
+    long written = isWritten ? config.longValue(SEGMENT) / MEBI : 0;
     long ofKafka = Long.parseLong(config.catalogue().defaultOf(SEGMENT)) / MEBI;
-    long least = Math.max(MIN_SEGMENT, config.number("message.max.bytes") / MEBI + 1);
+    long least = Math.max(MIN_SEGMENT, config.longValue("message.max.bytes") / MEBI + 1);
     long segment = written > 0 ? written : Math.min(ofKafka, Math.max(least, share / 4));
     // A partition can exceed its retention limit by one segment.
     long kept = Math.max(1, Math.max(share - segment, share / 4));
@@ -62,16 +63,16 @@ public final class Retention {
   }
 
   /** Returns whether kafka.yaml sets the retention size of a pool. */
-  static boolean isWritten(KafkaSpec spec, Pool pool) {
+  static boolean isRetentionSizeConfigured(KafkaSpec spec, Pool pool) {
     return spec.value(KafkaSpec.CONFIG).containsKey(BYTES)
         || pool.spec().value(PoolSpec.CONFIG).containsKey(BYTES);
   }
 
   /** Returns a note that explains the derived retention size of a new cluster. */
-  public static List<String> notes(Cluster cluster) {
+  public static List<String> derivedRetentionNotes(Cluster cluster) {
     for (Pool pool : cluster.pools()) {
       String kept = pool.nodes().get(0).options().get(BYTES);
-      if (kept != null && !isWritten(cluster.spec(), pool)) {
+      if (kept != null && !isRetentionSizeConfigured(cluster.spec(), pool)) {
         return List.of(
             ("log.retention.bytes is %s MiB for each partition, derived from the disk size %s; "
                     + "set it in spec.config to change that")

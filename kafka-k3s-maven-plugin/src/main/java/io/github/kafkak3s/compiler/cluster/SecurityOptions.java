@@ -29,7 +29,7 @@ public final class SecurityOptions {
   /**
    * Returns the TLS properties shared by clients and Kafka nodes: certificate, private key and CA.
    */
-  public static Map<String, String> certificate() {
+  public static Map<String, String> certificateProperties() {
     Map<String, String> options = new LinkedHashMap<>();
     String provider = PROVIDERS + "." + PROVIDER;
     options.put(PROVIDERS, PROVIDER);
@@ -39,7 +39,7 @@ public final class SecurityOptions {
     options.put("ssl.keystore.type", "PEM");
     putKey("", TLS_PATH, options);
     options.put("ssl.truststore.type", "PEM");
-    options.put("ssl.truststore.certificates", file(TLS_PATH, "ca.crt"));
+    options.put("ssl.truststore.certificates", fileReference(TLS_PATH, "ca.crt"));
     return options;
   }
 
@@ -50,7 +50,7 @@ public final class SecurityOptions {
    *
    * @param own the listeners that have their own certificate
    */
-  public static Map<String, String> reloading(List<Listener> own) {
+  public static Map<String, String> certificateReloadProperties(List<Listener> own) {
     Map<String, String> options = new LinkedHashMap<>();
     options.put(CertificateReload.OPTION, CertificateReload.CLASS);
     options.put("ssl.keystore.location", TLS_PATH);
@@ -63,11 +63,11 @@ public final class SecurityOptions {
   }
 
   private static void putKey(String prefix, String directory, Map<String, String> options) {
-    options.put(prefix + "ssl.keystore.certificate.chain", file(directory, "tls.crt"));
-    options.put(prefix + "ssl.keystore.key", file(directory, "tls.key"));
+    options.put(prefix + "ssl.keystore.certificate.chain", fileReference(directory, "tls.crt"));
+    options.put(prefix + "ssl.keystore.key", fileReference(directory, "tls.key"));
   }
 
-  private static String file(String directory, String name) {
+  private static String fileReference(String directory, String name) {
     return "${" + PROVIDER + ":" + directory + ":" + name + "}";
   }
 
@@ -85,7 +85,7 @@ public final class SecurityOptions {
    */
   static Map<String, String> of(
       Security security, String cluster, List<Listener> listeners, List<Listener> open) {
-    Map<String, String> options = certificate();
+    Map<String, String> options = certificateProperties();
     for (Listener listener : open) {
       String prefix = ListenerOption.prefix(listener.name());
       if (listener.requiresCertificate()) {
@@ -102,7 +102,7 @@ public final class SecurityOptions {
       }
       if (security.acceptsTokens(listener)) {
         options.putAll(security.oauth().get().of(listener, listener.requiresPassword()));
-        options.putAll(security.oauth().get().validation());
+        options.putAll(security.oauth().get().tokenValidationProperties());
       }
     }
     if (security.isAuthorized()) {

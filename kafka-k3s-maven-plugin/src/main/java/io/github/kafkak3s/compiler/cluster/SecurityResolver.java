@@ -94,15 +94,16 @@ final class SecurityResolver {
           "users have no effect without authentication: every client is allowed everything",
           "set authentication: scram-sha-512, or remove users");
     }
-    Optional<OAuth> oauth = oauth();
+    Optional<OAuth> oauth = resolveOAuth();
     List<User> users = new ArrayList<>();
-    new TreeMap<>(spec.value(KafkaSpec.USERS)).forEach((name, user) -> users.add(user(name, user)));
-    MetricsResolver.user(spec, findings).ifPresent(users::add);
-    return spec.find(KafkaSpec.TLS).flatMap(tls -> security(tls, oauth, users));
+    new TreeMap<>(spec.value(KafkaSpec.USERS))
+        .forEach((name, user) -> users.add(resolveUser(name, user)));
+    MetricsResolver.resolveExporterUser(spec, findings).ifPresent(users::add);
+    return spec.find(KafkaSpec.TLS).flatMap(tls -> resolveSecurity(tls, oauth, users));
   }
 
   /** Resolves the OAuth provider, and reports it if it is missing, incomplete or unused. */
-  private Optional<OAuth> oauth() {
+  private Optional<OAuth> resolveOAuth() {
     Optional<Located<Authentication>> wanted = Stream.concat(
             spec.value(KafkaSpec.LISTENERS).values().stream()
                 .flatMap(listener -> listener.value().find(ListenerSpec.AUTHENTICATION).stream()),
@@ -161,7 +162,7 @@ final class SecurityResolver {
     return oauth;
   }
 
-  private Optional<Security> security(
+  private Optional<Security> resolveSecurity(
       Located<TlsSpec> tls, Optional<OAuth> oauth, List<User> users) {
     Optional<Located<String>> secret = tls.value().find(TlsSpec.SECRET);
     Optional<Located<TlsSpec.CertManager>> certManager = tls.value().find(TlsSpec.CERT_MANAGER);
@@ -177,15 +178,16 @@ final class SecurityResolver {
     }
     return Optional.of(new Security(
         secret.map(Located::value).orElse(cluster + SUFFIX),
-        certManager.map(each -> issuer(each.value())),
+        certManager.map(each -> resolveIssuer(each.value())),
         spec.value(KafkaSpec.AUTHENTICATION),
         oauth,
         List.copyOf(users)));
   }
 
-  private Security.Issuer issuer(TlsSpec.CertManager issuer) {
+  private Security.Issuer resolveIssuer(TlsSpec.CertManager issuer) {
     String kind = issuer.value(TlsSpec.CertManager.KIND);
-    if (issuer.given(TlsSpec.CertManager.GROUP).isEmpty() && !kind.matches("(Cluster)?Issuer")) {
+    if (issuer.optionalValue(TlsSpec.CertManager.GROUP).isEmpty()
+        && !kind.matches("(Cluster)?Issuer")) {
       findings.add(
           MISSING_FIELD,
           issuer.get(TlsSpec.CertManager.KIND).place(),
@@ -200,9 +202,9 @@ final class SecurityResolver {
    * Reports a user's namespace if it is missing from {@code networkPolicy.clients}, which blocks
    * all unlisted namespaces.
    */
-  private void rejectBlocked(Located<String> namespace) {
+  private void rejectBlockedNamespace(Located<String> namespace) {
     spec.value(KafkaSpec.NETWORK_POLICY)
-        .given(NetworkPolicySpec.CLIENTS)
+        .optionalValue(NetworkPolicySpec.CLIENTS)
         .filter(clients -> clients.stream()
             .map(client -> client.value().value(NetworkPolicySpec.Client.NAMESPACE))
             .noneMatch(namespace.value()::equals))
@@ -214,7 +216,7 @@ final class SecurityResolver {
             "add {namespace: %s} to networkPolicy.clients".formatted(namespace.value())));
   }
 
-  private User user(String name, Located<UserSpec> located) {
+  private User resolveUser(String name, Located<UserSpec> located) {
     UserSpec spec = located.value();
     if (spec.find(UserSpec.STATE).isPresent()) {
       return new User(name, true, List.of(), Map.of(), Optional.empty());
@@ -222,7 +224,7 @@ final class SecurityResolver {
     Stream.of(
             spec.value(UserSpec.READS),
             spec.value(UserSpec.WRITES),
-            spec.given(UserSpec.GROUPS).orElse(List.of()),
+            spec.optionalValue(UserSpec.GROUPS).orElse(List.of()),
             spec.value(UserSpec.TRANSACTIONS),
             Located.values(spec.value(UserSpec.ACLS)).stream()
                 .map(acl -> acl.get(UserSpec.Acl.RESOURCE_NAME))
@@ -237,22 +239,23 @@ final class SecurityResolver {
     Set<Permission> permissions = new LinkedHashSet<>();
     if (spec.value(UserSpec.SUPER_USER)) {
       for (Resource resource : Resource.values()) {
-        permissions.add(new Permission("all", word(resource), ALL));
+        permissions.add(new Permission("all", toKebabCase(resource), ALL));
       }
     }
-    add(permissions, "read", Resource.TOPIC, spec.value(UserSpec.READS));
-    add(permissions, "write", Resource.TOPIC, spec.value(UserSpec.WRITES));
+    addPermissions(permissions, "read", Resource.TOPIC, spec.value(UserSpec.READS));
+    addPermissions(permissions, "write", Resource.TOPIC, spec.value(UserSpec.WRITES));
     checkTopics(spec.value(UserSpec.READS));
     checkTopics(spec.value(UserSpec.WRITES));
     if (spec.find(UserSpec.GROUPS).isPresent()) {
-      add(permissions, "read", Resource.GROUP, spec.value(UserSpec.GROUPS));
+      addPermissions(permissions, "read", Resource.GROUP, spec.value(UserSpec.GROUPS));
     } else if (!spec.value(UserSpec.READS).isEmpty()
         && spec.find(UserSpec.STREAMS).isEmpty()
         && spec.find(UserSpec.CONNECT).isEmpty()) {
-      permissions.add(new Permission("read", word(Resource.GROUP), name));
+      permissions.add(new Permission("read", toKebabCase(Resource.GROUP), name));
     }
     checkCreation(name, spec);
-    add(permissions, "write", Resource.TRANSACTIONAL_ID, spec.value(UserSpec.TRANSACTIONS));
+    addPermissions(
+        permissions, "write", Resource.TRANSACTIONAL_ID, spec.value(UserSpec.TRANSACTIONS));
     spec.find(UserSpec.STREAMS)
         .ifPresent(id -> permissions.addAll(StreamsAndConnectAcls.ofStreams(id.value())));
     spec.find(UserSpec.CONNECT)
@@ -263,18 +266,21 @@ final class SecurityResolver {
     for (UserSpec.Acl acl : Located.values(spec.value(UserSpec.ACLS))) {
       Resource resource = acl.value(UserSpec.Acl.RESOURCE);
       for (Located<UserSpec.Operation> operation : acl.value(UserSpec.Acl.OPERATIONS)) {
-        if (!resource.supports(operation.value()) || !exists(operation.value())) {
+        if (!resource.supports(operation.value()) || !existsInRelease(operation.value())) {
           findings.add(
               INVALID_ACL,
               operation.place(),
               "the operation %s does not exist for the resource type %s in Kafka %s"
-                  .formatted(word(operation.value()), word(resource), release.line()),
+                  .formatted(
+                      toKebabCase(operation.value()),
+                      toKebabCase(resource),
+                      release.minorVersion()),
               "use one of " + operationsOf(resource));
         }
         permissions.add(new Permission(
             acl.value(UserSpec.Acl.TYPE) == PermissionType.DENY,
-            word(operation.value()),
-            word(resource),
+            toKebabCase(operation.value()),
+            toKebabCase(resource),
             acl.value(UserSpec.Acl.RESOURCE_NAME),
             acl.value(UserSpec.Acl.CLIENT)));
       }
@@ -283,8 +289,9 @@ final class SecurityResolver {
       }
     }
     Map<String, Integer> quotas = Located.values(spec.value(UserSpec.QUOTAS));
-    spec.find(UserSpec.NAMESPACE).ifPresent(this::rejectBlocked);
-    return new User(name, false, List.copyOf(permissions), quotas, spec.given(UserSpec.NAMESPACE));
+    spec.find(UserSpec.NAMESPACE).ifPresent(this::rejectBlockedNamespace);
+    return new User(
+        name, false, List.copyOf(permissions), quotas, spec.optionalValue(UserSpec.NAMESPACE));
   }
 
   /**
@@ -314,7 +321,8 @@ final class SecurityResolver {
                   .formatted(pattern.value())));
       return;
     }
-    List<String> groups = user.given(UserSpec.GROUPS).map(Located::values).orElse(List.of(name));
+    List<String> groups =
+        user.optionalValue(UserSpec.GROUPS).map(Located::values).orElse(List.of(name));
     List<String> reads = Located.values(user.value(UserSpec.READS));
     for (Located<String> pattern : user.value(UserSpec.WRITES)) {
       String start = pattern.value().replaceFirst("\\*$", "");
@@ -333,17 +341,17 @@ final class SecurityResolver {
     }
   }
 
-  private static void add(
+  private static void addPermissions(
       Set<Permission> permissions,
       String operation,
       Resource resource,
       List<Located<String>> patterns) {
     for (String pattern : Located.values(patterns)) {
-      permissions.add(new Permission(operation, word(resource), pattern));
+      permissions.add(new Permission(operation, toKebabCase(resource), pattern));
     }
   }
 
-  private boolean exists(UserSpec.Operation operation) {
+  private boolean existsInRelease(UserSpec.Operation operation) {
     return operation != UserSpec.Operation.TWO_PHASE_COMMIT
         || release.has(Threshold.TWO_PHASE_COMMIT);
   }
@@ -351,8 +359,8 @@ final class SecurityResolver {
   private String operationsOf(Resource resource) {
     return Arrays.stream(UserSpec.Operation.values())
         .filter(resource::supports)
-        .filter(this::exists)
-        .map(SecurityResolver::word)
+        .filter(this::existsInRelease)
+        .map(SecurityResolver::toKebabCase)
         .collect(Collectors.joining(", "));
   }
 
@@ -374,7 +382,8 @@ final class SecurityResolver {
       }
       String hint = hints.size() < MAX_HINTS
           ? hints.computeIfAbsent(
-              name, each -> isPrefix ? hint(start) : NearestName.hint(start, topics))
+              name,
+              each -> isPrefix ? suggestPrefix(start) : NearestName.didYouMeanHint(start, topics))
           : hints.getOrDefault(name, "");
       if (!isPrefix || !hint.isEmpty()) {
         findings.add(
@@ -397,7 +406,7 @@ final class SecurityResolver {
    * Suggests a correction for a prefix that matches no topic. A trailing dot is ignored, because
    * users often write the regular expression {@code .*}.
    */
-  private String hint(String start) {
+  private String suggestPrefix(String start) {
     Set<String> prefixes = new TreeSet<>(topics);
     for (String topic : topics) {
       for (int end = 1; end < topic.length(); end++) {
@@ -415,7 +424,7 @@ final class SecurityResolver {
         .orElse("");
   }
 
-  private static String word(Enum<?> value) {
+  private static String toKebabCase(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

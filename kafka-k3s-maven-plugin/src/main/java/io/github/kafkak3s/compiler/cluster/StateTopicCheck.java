@@ -61,7 +61,7 @@ record StateTopicCheck(
     Optional<Option> option =
         Optional.ofNullable(topic.value().value(TopicSpec.CONFIG).get(POLICY));
     String policy =
-        option.map(Option::text).orElse(defaults.text("log." + POLICY)).strip();
+        option.map(Option::text).orElse(defaults.stringValue("log." + POLICY)).strip();
     if (!policy.equals("compact")) {
       findings.add(
           STATE_TOPIC,
@@ -74,8 +74,9 @@ record StateTopicCheck(
 
   private void checkPartitions(String name, Located<TopicSpec> topic, String program) {
     Optional<Located<Integer>> written = topic.value().find(TopicSpec.PARTITIONS);
-    String partitions =
-        written.map(count -> count.value().toString()).orElse(defaults.text("num.partitions"));
+    String partitions = written
+        .map(count -> count.value().toString())
+        .orElse(defaults.stringValue("num.partitions"));
     if (!partitions.equals("1")) {
       Place place = written.map(Located::place).orElse(topic.place());
       findings.add(

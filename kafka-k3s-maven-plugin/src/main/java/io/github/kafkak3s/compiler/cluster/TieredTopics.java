@@ -53,7 +53,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
     Option enable = written.get(ENABLE);
     for (Pool pool : pools) {
       BrokerConfig node = new BrokerConfig(pool.nodes().get(0).options(), controller.catalogue());
-      if (!node.text(SYSTEM).equalsIgnoreCase("true")) {
+      if (!node.stringValue(SYSTEM).equalsIgnoreCase("true")) {
         findings.add(
             UNKNOWN_OPTION,
             enable.keyPlace(),
@@ -64,7 +64,8 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
         return;
       }
     }
-    String policy = config.getOrDefault("cleanup.policy", controller.text("log.cleanup.policy"));
+    String policy =
+        config.getOrDefault("cleanup.policy", controller.stringValue("log.cleanup.policy"));
     if (policy.contains("compact")) {
       findings.add(
           UNKNOWN_OPTION,
@@ -73,13 +74,13 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
           "write cleanup.policy: delete, or remove %s: compacted topics stay on the disks"
               .formatted(ENABLE));
     }
-    long millis = controller.number(config, "retention.ms");
-    long bytes = controller.number(config, "retention.bytes");
-    long localMillis = controller.number(config, LOCAL_MILLIS);
-    long localBytes = controller.number(config, LOCAL_BYTES);
+    long millis = controller.longValue(config, "retention.ms");
+    long bytes = controller.longValue(config, "retention.bytes");
+    long localMillis = controller.longValue(config, LOCAL_MILLIS);
+    long localBytes = controller.longValue(config, LOCAL_BYTES);
     boolean isReadOnly = "true".equals(config.get("remote.log.copy.disable"));
-    compare(name, written, LOCAL_MILLIS, localMillis, millis, isReadOnly);
-    compare(name, written, LOCAL_BYTES, localBytes, bytes, isReadOnly);
+    checkLocalRetention(name, written, LOCAL_MILLIS, localMillis, millis, isReadOnly);
+    checkLocalRetention(name, written, LOCAL_BYTES, localBytes, bytes, isReadOnly);
     boolean isAllLocal = (localMillis == LocalRetention.SAME || localMillis == millis)
         && (localBytes == LocalRetention.SAME || localBytes == bytes);
     if (isAllLocal && !isReadOnly) {
@@ -92,7 +93,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
     }
   }
 
-  private void compare(
+  private void checkLocalRetention(
       String name,
       Map<String, Option> written,
       String option,
@@ -101,7 +102,7 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
       boolean isReadOnly) {
     String all = option.replace("local.", "");
     boolean differs = isReadOnly && local != LocalRetention.SAME && local != total;
-    if (differs || LocalRetention.isAbove(local, total)) {
+    if (differs || LocalRetention.exceedsTotalRetention(local, total)) {
       Option place = written.getOrDefault(option, written.getOrDefault(all, written.get(ENABLE)));
       findings.add(
           UNKNOWN_OPTION,

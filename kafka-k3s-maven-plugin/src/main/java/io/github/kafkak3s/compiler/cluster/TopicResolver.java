@@ -68,7 +68,7 @@ final class TopicResolver {
     rejectCollisions(specs);
     new StateTopicCheck(specs, defaults, findings).check(cluster);
     List<Topic> topics = new ArrayList<>();
-    new TreeMap<>(specs).forEach((name, topic) -> topics.add(topic(name, topic)));
+    new TreeMap<>(specs).forEach((name, topic) -> topics.add(resolveTopic(name, topic)));
     demand.check(cluster);
     return List.copyOf(topics);
   }
@@ -94,7 +94,7 @@ final class TopicResolver {
     });
   }
 
-  private Topic topic(String name, Located<TopicSpec> located) {
+  private Topic resolveTopic(String name, Located<TopicSpec> located) {
     TopicSpec spec = located.value();
     if (spec.find(TopicSpec.STATE).isPresent()) {
       boolean saysMore = spec.find(TopicSpec.PARTITIONS).isPresent()
@@ -111,21 +111,21 @@ final class TopicResolver {
     }
     Map<String, String> config = new TreeMap<>();
     spec.value(TopicSpec.CONFIG)
-        .forEach(
-            (option, value) -> value(option, value).ifPresent(text -> config.put(option, text)));
+        .forEach((option, value) ->
+            validateConfigValue(option, value).ifPresent(text -> config.put(option, text)));
     checkReplicas(name, spec, config, located.place());
     checkRetention(name, located, config);
     tiered.check(name, spec.value(TopicSpec.CONFIG), config);
     return new Topic(
         name,
         false,
-        spec.given(TopicSpec.PARTITIONS),
-        spec.given(TopicSpec.REPLICATION_FACTOR),
+        spec.optionalValue(TopicSpec.PARTITIONS),
+        spec.optionalValue(TopicSpec.REPLICATION_FACTOR),
         config);
   }
 
   /** Returns a value in Kafka's canonical form, or reports an error and returns empty. */
-  private Optional<String> value(String name, Option option) {
+  private Optional<String> validateConfigValue(String name, Option option) {
     OptionStatus status = catalogue.status(OptionKind.TOPIC, name, Map.of());
     if (status.status() != OptionStatus.Status.KNOWN
         && status.status() != OptionStatus.Status.OUTSIDE) {
@@ -148,7 +148,7 @@ final class TopicResolver {
           "write the value itself");
       return Optional.empty();
     }
-    Optional<String> problem = status.option().flatMap(definition -> definition.problem(text));
+    Optional<String> problem = status.option().flatMap(definition -> definition.findProblem(text));
     if (problem.isEmpty() && status.option().isEmpty() && text.matches("(?s).*\\s.*|")) {
       problem = Optional.of("the value is empty or contains a space");
     }
@@ -166,7 +166,7 @@ final class TopicResolver {
 
   private void checkReplicas(String name, TopicSpec spec, Map<String, String> config, Place topic) {
     Place place = spec.find(TopicSpec.REPLICATION_FACTOR).map(Located::place).orElse(topic);
-    int factor = factor(spec);
+    int factor = replicationFactorOf(spec);
     if (factor > brokers) {
       findings.add(
           WRONG_TYPE,
@@ -178,7 +178,7 @@ final class TopicResolver {
       return;
     }
     String option = Replication.MIN_ISR;
-    long least = defaults.number(config, option);
+    long least = defaults.longValue(config, option);
     boolean isDrained = cluster.value(KafkaSpec.BUDGET).kind() == BudgetSpec.Kind.AUTO;
     if (isDrained && factor >= 2 && least >= factor) {
       findings.add(
@@ -204,7 +204,7 @@ final class TopicResolver {
 
   private void checkRetention(String name, Located<TopicSpec> located, Map<String, String> config) {
     TopicSpec spec = located.value();
-    String policy = config.getOrDefault(POLICY, defaults.text("log." + POLICY));
+    String policy = config.getOrDefault(POLICY, defaults.stringValue("log." + POLICY));
     if (policy.equals("compact")) {
       for (String option : List.of(MILLIS, BYTES)) {
         if (config.containsKey(option)) {
@@ -218,11 +218,11 @@ final class TopicResolver {
       }
       return;
     }
-    long millis = defaults.number(config, MILLIS);
-    long bound = defaults.number("log." + BYTES);
+    long millis = defaults.longValue(config, MILLIS);
+    long bound = defaults.longValue("log." + BYTES);
     long partitions =
-        spec.given(TopicSpec.PARTITIONS).orElse((int) defaults.number("num.partitions"));
-    demand.add(name, located, config, partitions * factor(spec));
+        spec.optionalValue(TopicSpec.PARTITIONS).orElse((int) defaults.longValue("num.partitions"));
+    demand.add(name, located, config, partitions * replicationFactorOf(spec));
     if (!config.containsKey(BYTES)
         && bound >= 0
         && config.containsKey(MILLIS)
@@ -236,8 +236,8 @@ final class TopicResolver {
     }
   }
 
-  private int factor(TopicSpec spec) {
-    return spec.given(TopicSpec.REPLICATION_FACTOR)
-        .orElse((int) defaults.number(Replication.DEFAULT_FACTOR));
+  private int replicationFactorOf(TopicSpec spec) {
+    return spec.optionalValue(TopicSpec.REPLICATION_FACTOR)
+        .orElse((int) defaults.longValue(Replication.DEFAULT_FACTOR));
   }
 }

@@ -24,13 +24,13 @@ import java.util.Map;
 record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   /** Fills in a format script template without the steps that copy the config. */
   static String scriptWithoutCopy(String template, Cluster cluster, Pool pool) {
-    return FormatScript.fill(
+    return FormatScript.fillPlaceholders(
         template.replace("@restarted@", "").replace("@exec@", "exec "), cluster, pool);
   }
 
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
-    Downgrade.pod(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.COPY));
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
+    Downgrade.podSpecOf(set).getVolumes().removeIf(volume -> volume.getName().equals(Volumes.COPY));
     Container format = Downgrade.formatContainer(set);
     format.setArgs(List.of());
     format.getVolumeMounts().removeIf(mount -> mount.getName().equals(Volumes.COPY));
@@ -41,8 +41,8 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void configMap(ConfigMap map, Pool pool) {
-    String script = scriptWithoutCopy(FormatScript.template(cluster, pool), cluster, pool);
+  public void downgradeConfigMap(ConfigMap map, Pool pool) {
+    String script = scriptWithoutCopy(FormatScript.selectTemplate(cluster, pool), cluster, pool);
     map.getData().put(FormatScript.SCRIPT_KEY, script);
     if (!FormatScript.runsFormatGuard(cluster, pool) && !Probes.waitsForReplicas(cluster, pool)) {
       map.setBinaryData(Map.of());
@@ -50,7 +50,7 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     Downgrade.editExporterConfig(
         cluster, object, config -> config.replace("      reload_interval: 1m\n", ""));
     if (object.getKind().equals("Certificate")) {
@@ -61,9 +61,9 @@ record BeforeCertificateReload(Cluster cluster) implements Downgrade {
       spec.put("renewBefore", "43800h0m0s");
       certificate.setAdditionalProperty("spec", spec);
     } else if (object.getKind().equals("PrometheusRule")) {
-      String alerts = MonitoringRenderer.resource("alerts.yaml")
-          + Downgrade.resource("certificate-alert-6.yaml");
-      Downgrade.setSpec(object, MonitoringRenderer.fill(alerts, cluster));
+      String alerts = MonitoringRenderer.readTemplate("alerts.yaml")
+          + Downgrade.readResource("certificate-alert-6.yaml");
+      Downgrade.setSpec(object, MonitoringRenderer.fillPlaceholders(alerts, cluster));
     }
   }
 }

@@ -15,11 +15,11 @@ import java.util.Map;
  */
 record BeforeHostNetworkClients(Cluster cluster) implements Downgrade {
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     if (object instanceof NetworkPolicy policy) {
       for (NetworkPolicyIngressRule rule : policy.getSpec().getIngress()) {
         if (rule.getFrom().isEmpty() && !isExternal(policy, rule)) {
-          rule.setFrom(List.of(NetworkPolicyRenderer.namespaces(Map.of())));
+          rule.setFrom(List.of(NetworkPolicyRenderer.namespaceSelectorPeer(Map.of())));
         }
       }
     }
@@ -27,6 +27,7 @@ record BeforeHostNetworkClients(Cluster cluster) implements Downgrade {
 
   private boolean isExternal(NetworkPolicy policy, NetworkPolicyIngressRule rule) {
     return policy.getMetadata().getName().equals(cluster.name())
-        && rule.getPorts().equals(NetworkPolicyRenderer.ports(cluster, Listener.Purpose.EXTERNAL));
+        && rule.getPorts()
+            .equals(NetworkPolicyRenderer.listenerPortsFor(cluster, Listener.Purpose.EXTERNAL));
   }
 }

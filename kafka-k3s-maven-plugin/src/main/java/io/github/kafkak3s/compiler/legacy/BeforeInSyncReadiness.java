@@ -17,14 +17,14 @@ import java.util.Optional;
  */
 record BeforeInSyncReadiness(Cluster cluster) implements Downgrade {
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
-    Downgrade.kafkaContainer(set).setReadinessProbe(Probes.portReadiness(cluster, pool));
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
+    Downgrade.kafkaContainer(set).setReadinessProbe(Probes.portReadinessProbe(cluster, pool));
     set.getSpec().setMinReadySeconds(30);
   }
 
   @Override
-  public void other(HasMetadata object) {
-    Map<String, String> allBrokers = Labels.selectingNodes(cluster, Optional.of(Role.BROKER));
+  public void downgradeOtherObject(HasMetadata object) {
+    Map<String, String> allBrokers = Labels.kafkaNodeMatchLabels(cluster, Optional.of(Role.BROKER));
     if (object instanceof Service service && allBrokers.equals(service.getSpec().getSelector())) {
       service.getSpec().setPublishNotReadyAddresses(null);
     }

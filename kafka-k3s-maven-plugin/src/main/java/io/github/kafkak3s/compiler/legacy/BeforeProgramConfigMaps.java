@@ -22,38 +22,43 @@ import java.util.List;
 record BeforeProgramConfigMaps(Cluster cluster) implements Downgrade {
   static boolean isNodeProgram(Cluster cluster, HasMetadata object) {
     return object instanceof ConfigMap
-        && object.getMetadata().getName().equals(ProgramRenderer.name(cluster, Program.NODE));
+        && object
+            .getMetadata()
+            .getName()
+            .equals(ProgramRenderer.configMapName(cluster, Program.NODE));
   }
 
   /**
    * Removes the ConfigMap of {@code node.jar} from the objects that an admission policy protects.
    */
   static String withoutNodeProgram(String policy, Cluster cluster) {
-    return policy.replace(", 'configmaps/" + ProgramRenderer.name(cluster, Program.NODE) + "'", "");
+    return policy.replace(
+        ", 'configmaps/" + ProgramRenderer.configMapName(cluster, Program.NODE) + "'", "");
   }
 
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
-    List<Volume> volumes = Downgrade.pod(set).getVolumes();
-    volumes.set(0, Volumes.configMap(volumes.get(0).getName(), pool.configMapName()));
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
+    List<Volume> volumes = Downgrade.podSpecOf(set).getVolumes();
+    volumes.set(0, Volumes.configMapVolume(volumes.get(0).getName(), pool.configMapName()));
     Downgrade.removeCpuLimit(Downgrade.formatContainer(set));
   }
 
   @Override
-  public void configMap(ConfigMap map, Pool pool) {
+  public void downgradeConfigMap(ConfigMap map, Pool pool) {
     if (ProgramRenderer.needsNodeJar(cluster, pool)) {
       map.setBinaryData(ProgramRenderer.render(cluster, Program.NODE).getBinaryData());
     }
   }
 
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     if (object instanceof Deployment exporter
         && exporter.getMetadata().getName().equals(ExporterRenderer.name(cluster))) {
       exporter.getSpec().getTemplate().getSpec().getContainers().forEach(Downgrade::removeCpuLimit);
     }
     if (object.getKind().equals(AdmissionPolicyRenderer.POLICY)) {
-      Downgrade.setSpec(object, withoutNodeProgram(AdmissionPolicyRenderer.spec(cluster), cluster));
+      Downgrade.setSpec(
+          object, withoutNodeProgram(AdmissionPolicyRenderer.renderSpecYaml(cluster), cluster));
     }
   }
 }

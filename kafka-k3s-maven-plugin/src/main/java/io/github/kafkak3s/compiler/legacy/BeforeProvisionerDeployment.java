@@ -17,12 +17,12 @@ import java.util.Map;
  */
 record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     set.getSpec().getVolumeClaimTemplates().forEach(claim -> claim.setStatus(null));
   }
 
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     Downgrade.editExporterConfig(
         cluster,
         object,
@@ -43,13 +43,13 @@ record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
     } else if (object instanceof ConfigMap map
         && name.equals(MonitoringRenderer.dashboardName(cluster))) {
       String file = map.getData().keySet().iterator().next();
-      map.setData(Map.of(file, filled("dashboard-3.json")));
+      map.setData(Map.of(file, loadMonitoringTemplate("dashboard-3.json")));
     } else if (object.getKind().equals("PrometheusRule")) {
-      Downgrade.setSpec(object, filled("alerts-3.yaml"));
+      Downgrade.setSpec(object, loadMonitoringTemplate("alerts-3.yaml"));
     }
   }
 
-  private String filled(String resource) {
-    return MonitoringRenderer.fill(Downgrade.resource(resource), cluster);
+  private String loadMonitoringTemplate(String resource) {
+    return MonitoringRenderer.fillPlaceholders(Downgrade.readResource(resource), cluster);
   }
 }

@@ -16,20 +16,20 @@ import java.util.Map;
  */
 record BeforeReadinessAgent(Cluster cluster) implements Downgrade {
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     Container kafka = Downgrade.kafkaContainer(set);
-    String agent = Probes.agent();
+    String agent = Probes.readinessAgentJvmOption();
     kafka.getCommand().remove("KAFKA_OPTS=" + agent);
     kafka.getCommand().replaceAll(argument -> argument.replace(agent + " ", ""));
     if (ReadinessScript.isUsedBy(cluster, pool)) {
-      kafka.setReadinessProbe(ReadinessScript.probe());
+      kafka.setReadinessProbe(ReadinessScript.renderProbe());
     } else {
-      new BeforeInSyncReadiness(cluster).statefulSet(set, pool);
+      new BeforeInSyncReadiness(cluster).downgradeStatefulSet(set, pool);
     }
   }
 
   @Override
-  public void configMap(ConfigMap map, Pool pool) {
+  public void downgradeConfigMap(ConfigMap map, Pool pool) {
     if (!FormatScript.runsFormatGuard(cluster, pool)) {
       map.setBinaryData(Map.of());
     }

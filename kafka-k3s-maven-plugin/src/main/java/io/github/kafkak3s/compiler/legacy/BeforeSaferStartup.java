@@ -21,7 +21,7 @@ import java.util.Map;
  */
 record BeforeSaferStartup(Cluster cluster) implements Downgrade {
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     Downgrade.formatContainer(set).setTerminationMessagePolicy(null);
     Container kafka = Downgrade.kafkaContainer(set);
     kafka.setTerminationMessagePolicy(null);
@@ -30,8 +30,8 @@ record BeforeSaferStartup(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void configMap(ConfigMap map, Pool pool) {
-    String template = Downgrade.resource("format-first.sh");
+  public void downgradeConfigMap(ConfigMap map, Pool pool) {
+    String template = Downgrade.readResource("format-first.sh");
     map.getData()
         .put(
             FormatScript.SCRIPT_KEY,
@@ -39,9 +39,9 @@ record BeforeSaferStartup(Cluster cluster) implements Downgrade {
   }
 
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     if (object instanceof Namespace) {
-      Map<String, String> labels = Labels.common(cluster);
+      Map<String, String> labels = Labels.commonLabels(cluster);
       for (String mode : List.of("enforce", "audit", "warn")) {
         labels.put("pod-security.kubernetes.io/" + mode, "restricted");
       }

@@ -14,10 +14,10 @@ import java.util.TreeSet;
  */
 record BeforeStableAntiAffinity(Cluster cluster) implements Downgrade {
   @Override
-  public void statefulSet(StatefulSet set, Pool pool) {
+  public void downgradeStatefulSet(StatefulSet set, Pool pool) {
     if (cluster.pools().stream().anyMatch(each -> !each.has(Role.CONTROLLER))) {
       List<Role> roles = List.copyOf(new TreeSet<>(pool.roles()));
-      Downgrade.pod(set).setAffinity(Placement.affinity(cluster, pool, roles));
+      Downgrade.podSpecOf(set).setAffinity(Placement.renderAffinity(cluster, pool, roles));
     }
   }
 }

@@ -18,24 +18,24 @@ import java.util.function.UnaryOperator;
 /** Undoes one change of the generated output, by modifying rendered objects in place. */
 interface Downgrade {
   /** Modifies the StatefulSet of a pool. */
-  default void statefulSet(StatefulSet set, Pool pool) {}
+  default void downgradeStatefulSet(StatefulSet set, Pool pool) {}
 
   /** Modifies the ConfigMap of a pool. */
-  default void configMap(ConfigMap map, Pool pool) {}
+  default void downgradeConfigMap(ConfigMap map, Pool pool) {}
 
   /** Modifies an object that does not belong to a pool. */
-  default void other(HasMetadata object) {}
+  default void downgradeOtherObject(HasMetadata object) {}
 
-  static PodSpec pod(StatefulSet set) {
+  static PodSpec podSpecOf(StatefulSet set) {
     return set.getSpec().getTemplate().getSpec();
   }
 
   static Container kafkaContainer(StatefulSet set) {
-    return pod(set).getContainers().get(0);
+    return podSpecOf(set).getContainers().get(0);
   }
 
   static Container formatContainer(StatefulSet set) {
-    return pod(set).getInitContainers().get(0);
+    return podSpecOf(set).getInitContainers().get(0);
   }
 
   static void removeCpuLimit(Container container) {
@@ -60,11 +60,12 @@ interface Downgrade {
 
   /** Replaces the spec of an untyped object with the given YAML. */
   static void setSpec(HasMetadata object, String yaml) {
-    ((GenericKubernetesResource) object).setAdditionalProperty("spec", GenericObject.spec(yaml));
+    ((GenericKubernetesResource) object)
+        .setAdditionalProperty("spec", GenericObject.parseSpec(yaml));
   }
 
   /** Returns the text of a classpath resource in this package. */
-  static String resource(String name) {
-    return Resources.text(Downgrade.class, name);
+  static String readResource(String name) {
+    return Resources.readText(Downgrade.class, name);
   }
 }

@@ -19,11 +19,11 @@ record FirstAdmissionPolicy(Cluster cluster) implements Downgrade {
       AdmissionPolicyRenderer.BINDING);
 
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     boolean isPolicy = object.getKind().equals(AdmissionPolicyRenderer.POLICY);
     if (isPolicy) {
-      String template = Downgrade.resource("first-admission-policy.yaml");
-      String spec = AdmissionPolicyRenderer.fill(template, cluster);
+      String template = Downgrade.readResource("first-admission-policy.yaml");
+      String spec = AdmissionPolicyRenderer.fillPlaceholders(template, cluster);
       Downgrade.setSpec(object, BeforeProgramConfigMaps.withoutNodeProgram(spec, cluster));
     }
     if (isPolicy || object.getKind().equals(AdmissionPolicyRenderer.BINDING)) {

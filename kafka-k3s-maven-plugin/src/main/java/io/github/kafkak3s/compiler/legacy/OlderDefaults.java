@@ -22,14 +22,15 @@ public final class OlderDefaults implements Compatibility {
   public OlderDefaults(Cluster cluster) {
     this.cluster = cluster;
     this.defaults = cluster.defaults();
-    if (!defaults.since(Level.PROGRAM_CONFIG_MAPS)) {
+    if (!defaults.isAtLeast(Level.PROGRAM_CONFIG_MAPS)) {
       downgrades.add(new BeforeHostNetworkClients(cluster));
       downgrades.add(new BeforeAggregatedCertificateAlert());
     }
     for (int number = Level.newest().number(); number > defaults.level().number(); number--) {
-      downgrades.add(undo(Level.ofNumber(number)));
+      downgrades.add(downgradeFor(Level.ofNumber(number)));
     }
-    if (!defaults.formedSince(Level.READINESS_AGENT) && defaults.since(Level.IN_SYNC_READINESS)) {
+    if (!defaults.formedSince(Level.READINESS_AGENT)
+        && defaults.isAtLeast(Level.IN_SYNC_READINESS)) {
       downgrades.add(new ReadinessScript(cluster));
     }
     if (defaults.provisioner() != Provisioner.CURRENT) {
@@ -40,7 +41,7 @@ public final class OlderDefaults implements Compatibility {
     }
   }
 
-  private Downgrade undo(Level level) {
+  private Downgrade downgradeFor(Level level) {
     return switch (level) {
       case PROGRAM_CONFIG_MAPS -> new BeforeProgramConfigMaps(cluster);
       case CERTIFICATE_RELOAD -> new BeforeCertificateReload(cluster);
@@ -62,13 +63,13 @@ public final class OlderDefaults implements Compatibility {
    * could not start. A bundle at version 6 therefore first moves to version 7, in which each pod
    * keeps a copy of the jar.
    */
-  public static Level reachableFrom(Level committed) {
+  public static Level newestLevelReachableFrom(Level committed) {
     return committed == Level.READINESS_AGENT ? Level.CERTIFICATE_RELOAD : Level.newest();
   }
 
   @Override
   public boolean includes(HasMetadata object) {
-    return defaults.since(Level.PROGRAM_CONFIG_MAPS)
+    return defaults.isAtLeast(Level.PROGRAM_CONFIG_MAPS)
         || !BeforeProgramConfigMaps.isNodeProgram(cluster, object);
   }
 
@@ -76,11 +77,11 @@ public final class OlderDefaults implements Compatibility {
   public void adjust(HasMetadata object, Optional<Pool> pool) {
     for (Downgrade downgrade : downgrades) {
       if (pool.isEmpty()) {
-        downgrade.other(object);
+        downgrade.downgradeOtherObject(object);
       } else if (object instanceof StatefulSet set) {
-        downgrade.statefulSet(set, pool.get());
+        downgrade.downgradeStatefulSet(set, pool.get());
       } else {
-        downgrade.configMap((ConfigMap) object, pool.get());
+        downgrade.downgradeConfigMap((ConfigMap) object, pool.get());
       }
     }
   }
@@ -88,21 +89,21 @@ public final class OlderDefaults implements Compatibility {
   @Override
   public boolean replaceProvisioner(HashedObjects objects) {
     if (defaults.hasProvisionJob()) {
-      String program = objects.add(ProvisionerJob.program(cluster));
-      String state = objects.add(ProvisionerJob.state(cluster));
-      objects.add(ProvisionerJob.job(cluster, state, program));
+      String program = objects.add(ProvisionerJob.renderProgramConfigMap(cluster));
+      String state = objects.add(ProvisionerJob.renderStateConfigMap(cluster));
+      objects.add(ProvisionerJob.renderJob(cluster, state, program));
     }
     return defaults.hasProvisionJob();
   }
 
   @Override
   public boolean checksumsFormatScript() {
-    return !defaults.since(Level.SAFER_STARTUP);
+    return !defaults.isAtLeast(Level.SAFER_STARTUP);
   }
 
   @Override
   public boolean appendsPatchedVariables() {
-    return defaults.since(Level.CERTIFICATE_RELOAD);
+    return defaults.isAtLeast(Level.CERTIFICATE_RELOAD);
   }
 
   @Override

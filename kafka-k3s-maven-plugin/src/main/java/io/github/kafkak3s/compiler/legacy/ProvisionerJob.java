@@ -28,14 +28,15 @@ final class ProvisionerJob {
 
   private ProvisionerJob() {}
 
-  static ConfigMap program(Cluster cluster) {
+  static ConfigMap renderProgramConfigMap(Cluster cluster) {
     ConfigMap map = ProgramRenderer.render(cluster, Program.PROVISION);
     map.setImmutable(true);
     return map;
   }
 
-  static ConfigMap state(Cluster cluster) {
-    ConfigMap map = ProvisionRenderer.state(cluster, 0, ProvisionState.text(cluster));
+  static ConfigMap renderStateConfigMap(Cluster cluster) {
+    ConfigMap map = ProvisionRenderer.renderStateConfigMap(
+        cluster, 0, ProvisionState.renderDesiredState(cluster));
     map.setImmutable(true);
     return map;
   }
@@ -46,7 +47,7 @@ final class ProvisionerJob {
    * @param state the name of the ConfigMap with the desired state
    * @param program the name of the ConfigMap with the provisioner jar
    */
-  static GenericKubernetesResource job(Cluster cluster, String state, String program) {
+  static GenericKubernetesResource renderJob(Cluster cluster, String state, String program) {
     Map<String, Object> disruption = Json.object(
         "action",
         "Ignore",
@@ -63,17 +64,18 @@ final class ProvisionerJob {
     spec.put(
         "podFailurePolicy",
         Map.of("rules", List.of(disruption, Map.of("action", "FailJob", "onExitCodes", exit))));
-    Container container =
-        ProvisionRenderer.container(cluster, MountPaths.config(ProvisionState.STATE_KEY));
-    container.setResources(
-        Containers.resources(Map.of("cpu", "100m", "memory", "256Mi"), Map.of("memory", "256Mi")));
-    PodSpec pod = ProvisionRenderer.pod(cluster, List.of(state), program);
+    Container container = ProvisionRenderer.renderContainer(
+        cluster, MountPaths.configFilePath(ProvisionState.STATE_KEY));
+    container.setResources(Containers.createResourceRequirements(
+        Map.of("cpu", "100m", "memory", "256Mi"), Map.of("memory", "256Mi")));
+    PodSpec pod = ProvisionRenderer.renderPodSpec(cluster, List.of(state), program);
     pod.setRestartPolicy("Never");
     pod.setContainers(List.of(container));
     spec.put(
         "template",
-        PodTemplateRenderer.template(Labels.ofHelper(cluster, Labels.PROVISION), Map.of(), pod));
+        PodTemplateRenderer.createPodTemplate(
+            Labels.helperPodLabels(cluster, Labels.PROVISION), Map.of(), pod));
     return GenericObject.of(
-        "batch/v1", "Job", Labels.metadata(cluster, ProvisionRenderer.name(cluster)), spec);
+        "batch/v1", "Job", Labels.createMetadata(cluster, ProvisionRenderer.name(cluster)), spec);
   }
 }

@@ -34,25 +34,25 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
         && limit - pool.resources().heapMebibytes() >= MIN_NON_HEAP_MEBIBYTES;
   }
 
-  static Probe probe() {
+  static Probe renderProbe() {
     Probe probe = new Probe();
-    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.config(InSyncScript.KEY))));
+    probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.KEY))));
     // On timeout the kubelet kills only the shell, so the tool must time out first.
-    return Probes.timed(probe, 10, TOOL_SECONDS + 10, 3);
+    return Probes.applyTimings(probe, 10, TOOL_SECONDS + 10, 3);
   }
 
   @Override
-  public void configMap(ConfigMap map, Pool pool) {
+  public void downgradeConfigMap(ConfigMap map, Pool pool) {
     if (isUsedBy(cluster, pool)) {
-      map.getData().put(InSyncScript.KEY, script());
+      map.getData().put(InSyncScript.KEY, renderScript());
     }
   }
 
-  private String script() {
-    String tool = "timeout " + TOOL_SECONDS + " " + cluster.image().kind().tool("kafka-topics");
+  private String renderScript() {
+    String tool = "timeout " + TOOL_SECONDS + " " + cluster.image().kind().toolPath("kafka-topics");
     // Use the inter-broker listener, which every broker has even during a listener change.
     boolean isEncrypted = cluster.listenersFor(Listener.Purpose.BROKERS).get(0).isEncrypted();
-    String client = " --command-config " + MountPaths.config(ProvisionState.CLIENT_KEY);
+    String client = " --command-config " + MountPaths.configFilePath(ProvisionState.CLIENT_KEY);
     return new InSyncScript(
             MountPaths.CONFIG, MountPaths.TMP, "/proc/1/stat", tool + (isEncrypted ? client : ""))
         .text();

@@ -17,14 +17,14 @@ import java.util.List;
  */
 record ReleasedProvisioner(Cluster cluster) implements Downgrade {
   @Override
-  public void other(HasMetadata object) {
+  public void downgradeOtherObject(HasMetadata object) {
     String name = object.getMetadata().getName();
-    if (name.equals(ProgramRenderer.name(cluster, Program.PROVISION))) {
+    if (name.equals(ProgramRenderer.configMapName(cluster, Program.PROVISION))) {
       object.getMetadata().getAnnotations().remove(ProgramRenderer.SHA_256);
     } else if (object instanceof Deployment deployment
         && name.equals(ProvisionRenderer.name(cluster))) {
       restorePod(deployment.getSpec().getTemplate().getSpec());
-      if (!cluster.isScaledUp() && !cluster.defaults().since(Level.IN_SYNC_READINESS)) {
+      if (!cluster.isScaledUp() && !cluster.defaults().isAtLeast(Level.IN_SYNC_READINESS)) {
         deployment.getSpec().setProgressDeadlineSeconds(null);
       }
     }

@@ -31,16 +31,17 @@ public final class AcceptedChanges {
    *
    * @param accepted the space-separated rule ids; may be empty
    */
-  public static void add(String accepted, List<RenderedObject> objects) {
+  public static void addAnnotation(String accepted, List<RenderedObject> objects) {
     if (accepted.isEmpty()) {
       return;
     }
     for (RenderedObject object : objects) {
       Map<String, Object> tree = object.tree();
-      if ("StatefulSet".equals(tree.get("kind")) || AdmissionPolicyRenderer.isCompared(tree)) {
+      if ("StatefulSet".equals(tree.get("kind"))
+          || AdmissionPolicyRenderer.isCheckedByPolicy(tree)) {
         Annotations.add(tree, KEY, accepted);
       }
-      AdmissionPolicyRenderer.accept(tree, accepted);
+      AdmissionPolicyRenderer.recordAcceptedChanges(tree, accepted);
     }
   }
 
@@ -66,7 +67,7 @@ public final class AcceptedChanges {
    * @param live the annotations of the object in the cluster
    * @param committed the annotations in the manifest
    */
-  public static Optional<String> rejection(
+  public static Optional<String> rejectionReason(
       Map<String, String> live, Map<String, String> committed) {
     String before = live.getOrDefault(AdmissionPolicyRenderer.PODS, "");
     String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS, "");
@@ -87,7 +88,7 @@ public final class AcceptedChanges {
   }
 
   /** Returns the rule ids that {@code after} appends to {@code before}. */
-  public static Set<String> between(String before, String after) {
+  public static Set<String> newlyAcceptedIds(String before, String after) {
     return after.startsWith(before) && after.length() > before.length()
         ? Set.of(after.substring(before.length()).strip().split(" "))
         : Set.of();

@@ -55,41 +55,43 @@ public final class AdmissionPolicyRenderer {
 
   private AdmissionPolicyRenderer() {}
 
-  static GenericKubernetesResource policy(Cluster cluster) {
-    return GenericObject.of(API, POLICY, metadata(cluster), GenericObject.spec(spec(cluster)));
+  static GenericKubernetesResource renderPolicy(Cluster cluster) {
+    return GenericObject.of(
+        API, POLICY, renderMetadata(cluster), GenericObject.parseSpec(renderSpecYaml(cluster)));
   }
 
   /** Returns the spec of the policy as YAML. */
-  public static String spec(Cluster cluster) {
-    return fill(Resources.text(AdmissionPolicyRenderer.class, "admission-policy.yaml"), cluster);
+  public static String renderSpecYaml(Cluster cluster) {
+    return fillPlaceholders(
+        Resources.readText(AdmissionPolicyRenderer.class, "admission-policy.yaml"), cluster);
   }
 
   /** Replaces the placeholders in a policy template. */
-  public static String fill(String template, Cluster cluster) {
+  public static String fillPlaceholders(String template, Cluster cluster) {
     return template
         .replace("@cluster@", cluster.name())
         .replace("@namespace@", cluster.namespace())
         .replace("@claims@", pvcNamePattern(cluster))
         .replace("@needed@", requiredObjects(cluster))
-        .replace("@services@", quoted(services(cluster)))
+        .replace("@services@", quoteAndJoin(serviceNames(cluster)))
         .replace(
             "@pools@",
-            quoted(cluster.pools().stream()
+            quoteAndJoin(cluster.pools().stream()
                 .flatMap(pool -> Stream.of(pool.objectName(), pool.configMapName()))
                 .toList()));
   }
 
-  static GenericKubernetesResource binding(Cluster cluster) {
+  static GenericKubernetesResource renderBinding(Cluster cluster) {
     return GenericObject.of(
         API,
         BINDING,
-        metadata(cluster),
+        renderMetadata(cluster),
         Map.of("policyName", name(cluster), "validationActions", List.of("Deny")));
   }
 
   /** Returns whether the policy checks updates to this object. */
-  static boolean isCompared(Map<String, Object> object) {
-    return YamlTrees.at(object, "metadata", "annotations", PODS) != null;
+  static boolean isCheckedByPolicy(Map<String, Object> object) {
+    return YamlTrees.valueAt(object, "metadata", "annotations", PODS) != null;
   }
 
   /** Adds the policy's annotations to an already patched object. */
@@ -107,12 +109,12 @@ public final class AdmissionPolicyRenderer {
   }
 
   private static boolean isPoolConfigMap(Cluster cluster, Map<String, Object> object) {
-    Object name = YamlTrees.at(object, "metadata", "name");
+    Object name = YamlTrees.valueAt(object, "metadata", "name");
     return cluster.pools().stream().anyMatch(pool -> pool.configMapName().equals(name));
   }
 
   /** Writes the accepted changes into the policy, so that it allows an accepted pool deletion. */
-  static void accept(Map<String, Object> policy, String accepted) {
+  static void recordAcceptedChanges(Map<String, Object> policy, String accepted) {
     if (POLICY.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
       Object accepting = Json.object("name", ACCEPTED, "expression", "'" + accepted + "'");
@@ -120,7 +122,7 @@ public final class AdmissionPolicyRenderer {
           "variables",
           (key, variables) -> ((List<?>) variables)
               .stream()
-                  .map(each -> ACCEPTED.equals(YamlTrees.at(each, "name")) ? accepting : each)
+                  .map(each -> ACCEPTED.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
                   .toList());
       policy.put("spec", spec);
     }
@@ -134,15 +136,15 @@ public final class AdmissionPolicyRenderer {
     return "kafka-k3s." + cluster.namespace() + "." + cluster.name();
   }
 
-  private static ObjectMeta metadata(Cluster cluster) {
-    ObjectMeta metadata = Labels.metadata(cluster, name(cluster));
+  private static ObjectMeta renderMetadata(Cluster cluster) {
+    ObjectMeta metadata = Labels.createMetadata(cluster, name(cluster));
     metadata.setNamespace(null);
 
     // The finalizer keeps the policy in place, so the cluster stays protected after kubectl delete
     // -k or the removal of an Argo CD Application or Flux Kustomization.
     metadata.setFinalizers(List.of("kafka-k3s/protection"));
-    metadata.setAnnotations(
-        Labels.withUserEntries(NamespaceRenderer.pruneProtection(), cluster.annotations()));
+    metadata.setAnnotations(Labels.withUserEntries(
+        NamespaceRenderer.pruneProtectionAnnotations(), cluster.annotations()));
     return metadata;
   }
 
@@ -162,17 +164,17 @@ public final class AdmissionPolicyRenderer {
       needed.add("statefulsets/" + pool.objectName());
     }
     if (ProgramRenderer.needsNodeJar(cluster)) {
-      needed.add("configmaps/" + ProgramRenderer.name(cluster, Program.NODE));
+      needed.add("configmaps/" + ProgramRenderer.configMapName(cluster, Program.NODE));
     }
-    services(cluster).forEach(name -> needed.add("services/" + name));
-    return quoted(needed);
+    serviceNames(cluster).forEach(name -> needed.add("services/" + name));
+    return quoteAndJoin(needed);
   }
 
-  private static List<String> services(Cluster cluster) {
+  private static List<String> serviceNames(Cluster cluster) {
     return List.of(ServiceRenderer.headlessName(cluster), ServiceRenderer.bootstrapName(cluster));
   }
 
-  private static String quoted(List<String> names) {
+  private static String quoteAndJoin(List<String> names) {
     return names.stream().map(name -> "'" + name + "'").collect(Collectors.joining(", "));
   }
 }

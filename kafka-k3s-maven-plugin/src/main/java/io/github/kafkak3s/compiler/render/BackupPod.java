@@ -51,35 +51,36 @@ final class BackupPod {
     this.cluster = cluster;
     this.backup = backup;
     this.command = command;
-    this.pod = PodTemplateRenderer.restricted(cluster);
+    this.pod = PodTemplateRenderer.createRestrictedPodSpec(cluster);
     arguments.addAll(List.of(command, MountPaths.CONFIG));
-    addReadOnly(Volumes.configMap("config", settings), MountPaths.CONFIG);
-    addReadOnly(
-        Volumes.configMap("program", ProgramRenderer.name(cluster, Program.BACKUP)),
+    addReadOnlyVolume(Volumes.configMapVolume("config", settings), MountPaths.CONFIG);
+    addReadOnlyVolume(
+        Volumes.configMapVolume("program", ProgramRenderer.configMapName(cluster, Program.BACKUP)),
         MountPaths.PROGRAM);
-    addReadOnly(Volumes.scratch("tools", "128Mi"), TOOLS);
+    addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS);
     // restic uses the temporary directory for the repository index and for the data that it is
     // uploading.
-    add(Volumes.scratch("tmp", "4Gi"), MountPaths.TMP);
+    addVolume(Volumes.emptyDirVolume("tmp", "4Gi"), MountPaths.TMP);
     backup
         .spec()
-        .given(BackupSpec.SECRET)
-        .ifPresent(secret -> addReadOnly(
-            Volumes.volume("credentials", "secret", Map.of("secretName", secret)), CREDENTIALS));
+        .optionalValue(BackupSpec.SECRET)
+        .ifPresent(secret -> addReadOnlyVolume(
+            Volumes.createVolume("credentials", "secret", Map.of("secretName", secret)),
+            CREDENTIALS));
   }
 
   /** Returns a pod that accesses only the restic repository and mounts no broker volumes. */
-  PodSpec withoutBroker() {
-    Placement.applyPodFields(PodSpecFields.ofProvision(cluster.spec()), pod);
+  PodSpec buildWithoutBrokerVolumes() {
+    Placement.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), pod);
     return build();
   }
 
   /** Returns a pod that runs on the Kubernetes node of a broker, and shares its volumes. */
-  PodSpec nextTo(Pool pool, ClusterNode broker) {
+  PodSpec buildColocatedWithBroker(Pool pool, ClusterNode broker) {
     pool.spec()
-        .given(PoolSpec.RUN_AS_USER)
-        .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.security(user)));
-    pod.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerations(pool));
+        .optionalValue(PoolSpec.RUN_AS_USER)
+        .ifPresent(user -> pod.setSecurityContext(PodTemplateRenderer.podSecurityContext(user)));
+    pod.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerationsOf(pool));
     // Pod affinity to the broker also prevents this pod from binding a new volume to a Kubernetes
     // node before the broker is scheduled.
     Map<String, Object> sameNode = Json.object(
@@ -94,34 +95,35 @@ final class BackupPod {
             Map.of("requiredDuringSchedulingIgnoredDuringExecution", List.of(sameNode))));
     cluster
         .security()
-        .ifPresent(
-            security -> addReadOnly(Volumes.certificate(security), SecurityOptions.TLS_PATH));
+        .ifPresent(security ->
+            addReadOnlyVolume(Volumes.tlsSecretVolume(security), SecurityOptions.TLS_PATH));
     arguments.add(broker.podName());
     List<String> claims = pool.storage().claimNames();
     List<String> logDirectories = pool.storage().logDirectories(Integer.toString(broker.id()));
     for (int disk = 0; disk < claims.size(); disk++) {
       String claim = claims.get(disk);
       Map<String, Object> source = Map.of("claimName", claim + "-" + broker.podName());
-      add(Volumes.volume(claim, "persistentVolumeClaim", source), Storage.mountPath(claim));
+      addVolume(
+          Volumes.createVolume(claim, "persistentVolumeClaim", source), Storage.mountPath(claim));
       arguments.add(Storage.mountPath(claim) + "=" + logDirectories.get(disk));
     }
     return build();
   }
 
   private PodSpec build() {
-    Container restic =
-        Containers.restricted("restic", backup.spec().value(BackupSpec.IMAGE), cluster);
+    Container restic = Containers.createRestrictedContainer(
+        "restic", backup.spec().value(BackupSpec.IMAGE), cluster);
     restic.setCommand(List.of("cp", "/usr/bin/restic", RESTIC));
-    restic.setVolumeMounts(List.of(Volumes.mount("tools", TOOLS)));
-    restic.setResources(Containers.resources(backup.requests(), backup.limits()));
+    restic.setVolumeMounts(List.of(Volumes.createMount("tools", TOOLS)));
+    restic.setResources(Containers.createResourceRequirements(backup.requests(), backup.limits()));
     pod.setInitContainers(List.of(restic));
-    pod.setContainers(List.of(program()));
+    pod.setContainers(List.of(buildMainContainer()));
     pod.setVolumes(volumes);
     return pod;
   }
 
-  private Container program() {
-    Container container = Containers.ofImage(command, cluster);
+  private Container buildMainContainer() {
+    Container container = Containers.createWithKafkaImage(command, cluster);
     container.setCommand(List.of(
         Containers.ENV,
         "LOG_DIR=" + MountPaths.TMP,
@@ -131,28 +133,29 @@ final class BackupPod {
         "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
         // The memory use of restic grows with the number of threads.
         "GOMAXPROCS=2",
-        cluster.image().kind().tool("kafka-run-class"),
+        cluster.image().kind().toolPath("kafka-run-class"),
         "io.github.kafkak3s.backup.Main"));
     container.setArgs(arguments);
     List<String> secrets = new ArrayList<>();
-    backup.spec().given(BackupSpec.SECRET).ifPresent(secrets::add);
-    secrets.add(BackupSpec.passwordSecret(cluster.name()));
+    backup.spec().optionalValue(BackupSpec.SECRET).ifPresent(secrets::add);
+    secrets.add(BackupSpec.passwordSecretName(cluster.name()));
     container.setAdditionalProperty(
         "envFrom",
         secrets.stream().map(name -> Map.of("secretRef", Map.of("name", name))).toList());
     container.setVolumeMounts(mounts);
-    container.setResources(Containers.resources(backup.requests(), backup.limits()));
+    container.setResources(
+        Containers.createResourceRequirements(backup.requests(), backup.limits()));
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     return container;
   }
 
-  private void add(Volume volume, String path) {
+  private void addVolume(Volume volume, String path) {
     volumes.add(volume);
-    mounts.add(Volumes.mount(volume.getName(), path));
+    mounts.add(Volumes.createMount(volume.getName(), path));
   }
 
-  private void addReadOnly(Volume volume, String path) {
+  private void addReadOnlyVolume(Volume volume, String path) {
     volumes.add(volume);
-    mounts.add(Volumes.readOnly(volume.getName(), path));
+    mounts.add(Volumes.readOnlyMount(volume.getName(), path));
   }
 }

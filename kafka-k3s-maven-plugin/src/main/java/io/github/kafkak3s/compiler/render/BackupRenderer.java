@@ -52,18 +52,18 @@ record BackupRenderer(Cluster cluster, Backup backup) {
       HasMetadata configMap = settings.forBackup();
       String name = configMap.getMetadata().getName();
       add.accept(configMap);
-      cluster.brokers().forEach(broker -> add.accept(backupCronJob(broker, interval, name)));
-      add.accept(pruneCronJob(name));
+      cluster.brokers().forEach(broker -> add.accept(renderBackupCronJob(broker, interval, name)));
+      add.accept(renderPruneCronJob(name));
       if (cluster
           .metrics()
           .filter(each -> each.spec().value(MetricsSpec.ALERTS))
           .isPresent()) {
-        add.accept(alerts(interval));
+        add.accept(renderAlerts(interval));
       }
     }
     if (backup.restore().isPresent() && !isStopped()) {
       String name = addWithHashedName.apply(settings.forRestore(backup.restore().get()));
-      var unused = addWithHashedName.apply(restoreJob(name));
+      var unused = addWithHashedName.apply(renderRestoreJob(name));
     }
   }
 
@@ -71,21 +71,23 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * Renders a broker's backup CronJob. The brokers' schedules are staggered, so that most of a
    * broker's segments are already in the repository when its backup runs.
    */
-  private HasMetadata backupCronJob(ClusterNode broker, Duration interval, String settings) {
+  private HasMetadata renderBackupCronJob(ClusterNode broker, Duration interval, String settings) {
     long minutes = interval.toMinutes();
     long offset =
         minutes * cluster.brokers().indexOf(broker) / cluster.brokers().size();
     String schedule = minutes < 60
         ? "%s-59/%s * * * *".formatted(offset, minutes)
         : "%s %s-23/%s * * *".formatted(offset % 60, offset / 60, minutes / 60);
-    PodSpec pod = new BackupPod(cluster, backup, "backup", settings).nextTo(poolOf(broker), broker);
+    PodSpec pod = new BackupPod(cluster, backup, "backup", settings)
+        .buildColocatedWithBroker(poolOf(broker), broker);
     // Restart the container on failure, so that it removes the hard links that a killed container
     // left behind.
     pod.setRestartPolicy("OnFailure");
-    Map<String, Object> job = job(pod, 2);
+    Map<String, Object> job = renderJobSpec(pod, 2);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     job.put("ttlSecondsAfterFinished", BACKUP_TTL_SECONDS);
-    HasMetadata cronJob = cronJob(Backup.cronJobName(broker.podName()), schedule, isStopped(), job);
+    HasMetadata cronJob =
+        renderCronJob(Backup.cronJobName(broker.podName()), schedule, isStopped(), job);
     cronJob.getMetadata().getAnnotations().put("kafka-k3s/backup-interval", interval.toString());
     return cronJob;
   }
@@ -94,19 +96,19 @@ record BackupRenderer(Cluster cluster, Backup backup) {
    * Renders the CronJob that prunes old backups. It is suspended during a restore, so that the
    * first backups of a new cluster do not expire the backups that the restore needs.
    */
-  private HasMetadata pruneCronJob(String settings) {
-    PodSpec pod = new BackupPod(cluster, backup, "prune", settings).withoutBroker();
+  private HasMetadata renderPruneCronJob(String settings) {
+    PodSpec pod = new BackupPod(cluster, backup, "prune", settings).buildWithoutBrokerVolumes();
     pod.setRestartPolicy("Never");
-    Map<String, Object> job = job(pod, 1);
+    Map<String, Object> job = renderJobSpec(pod, 1);
     job.put("activeDeadlineSeconds", DEADLINE_SECONDS);
     boolean isSuspended = isStopped() || backup.restore().isPresent();
-    return cronJob(cluster.name() + "-prune", "47 3 * * *", isSuspended, job);
+    return renderCronJob(cluster.name() + "-prune", "47 3 * * *", isSuspended, job);
   }
 
-  private HasMetadata restoreJob(String settings) {
+  private HasMetadata renderRestoreJob(String settings) {
     ClusterNode broker = cluster.brokers().get(0);
-    PodSpec pod =
-        new BackupPod(cluster, backup, "restore", settings).nextTo(poolOf(broker), broker);
+    PodSpec pod = new BackupPod(cluster, backup, "restore", settings)
+        .buildColocatedWithBroker(poolOf(broker), broker);
     pod.setRestartPolicy("Never");
     Map<String, Object> ignoreEviction = Json.object(
         "action",
@@ -118,23 +120,24 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "FailJob",
         "onExitCodes",
         Json.object("containerName", "restore", "operator", "In", "values", List.of(NEEDS_USER)));
-    Map<String, Object> job = job(pod, 6);
+    Map<String, Object> job = renderJobSpec(pod, 6);
     job.put("podFailurePolicy", Map.of("rules", List.of(ignoreEviction, failAtOnce)));
     job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);
-    ObjectMeta metadata = Labels.metadata(cluster, cluster.name() + "-restore");
+    ObjectMeta metadata = Labels.createMetadata(cluster, cluster.name() + "-restore");
     metadata.getAnnotations().put("kafka-k3s/restore-id", backup.restoreId().orElseThrow());
     return GenericObject.of("batch/v1", "Job", metadata, job);
   }
 
-  private Map<String, Object> job(PodSpec pod, int retries) {
+  private Map<String, Object> renderJobSpec(PodSpec pod, int retries) {
     return Json.object(
         "backoffLimit",
         retries,
         "template",
-        PodTemplateRenderer.template(Labels.ofHelper(cluster, Labels.BACKUP), Map.of(), pod));
+        PodTemplateRenderer.createPodTemplate(
+            Labels.helperPodLabels(cluster, Labels.BACKUP), Map.of(), pod));
   }
 
-  private HasMetadata cronJob(
+  private HasMetadata renderCronJob(
       String name, String schedule, boolean isSuspended, Map<String, Object> job) {
     Map<String, Object> spec = Json.object(
         "schedule",
@@ -149,24 +152,24 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         1,
         "jobTemplate",
         Map.of("spec", job));
-    return GenericObject.of("batch/v1", "CronJob", Labels.metadata(cluster, name), spec);
+    return GenericObject.of("batch/v1", "CronJob", Labels.createMetadata(cluster, name), spec);
   }
 
-  private HasMetadata alerts(Duration interval) {
+  private HasMetadata renderAlerts(Duration interval) {
     List<String> cronJobs = cluster.brokers().stream()
         .map(broker -> Backup.cronJobName(broker.podName()))
         .toList();
-    String rules = MonitoringRenderer.fill(
-            MonitoringRenderer.resource("backup-alerts.yaml"), cluster)
+    String rules = MonitoringRenderer.fillPlaceholders(
+            MonitoringRenderer.readTemplate("backup-alerts.yaml"), cluster)
         .replace("@namespace@", cluster.namespace())
         .replace("@backups@", String.join("|", cronJobs))
         .replace("@prune@", cluster.name() + "-prune")
         .replace("@seconds@", Long.toString(2 * interval.toSeconds()));
-    return GenericObject.ofOperator(
+    return GenericObject.createCustomResource(
         "monitoring.coreos.com/v1",
         "PrometheusRule",
-        Labels.metadata(cluster, cluster.name() + "-backup"),
-        GenericObject.spec(rules));
+        Labels.createMetadata(cluster, cluster.name() + "-backup"),
+        GenericObject.parseSpec(rules));
   }
 
   private Pool poolOf(ClusterNode broker) {

@@ -17,16 +17,16 @@ import java.util.Map;
  */
 record BackupSettings(Cluster cluster, Backup backup) {
   ConfigMap forBackup() {
-    Map<String, String> settings = common(backup.clusterTag());
+    Map<String, String> settings = commonSettings(backup.clusterTag());
     settings.put("firstBroker", cluster.brokers().get(0).podName());
     settings.put("keepHours", Long.toString(backup.spec().retention().toHours()));
     Located.values(backup.spec().value(BackupSpec.EXCLUDE))
         .forEach(pattern -> settings.put("exclude/" + pattern, "true"));
-    return configMap(cluster.name() + "-backup", settings);
+    return renderConfigMap(cluster.name() + "-backup", settings);
   }
 
   ConfigMap forRestore(RestoreSpec restore) {
-    Map<String, String> settings = common(backup.sourceTag());
+    Map<String, String> settings = commonSettings(backup.sourceTag());
     settings.put("brokers", Integer.toString(cluster.brokers().size()));
     settings.put("restore/id", backup.restoreId().orElseThrow());
     settings.put("restore/before", restore.before().toString());
@@ -44,10 +44,10 @@ record BackupSettings(Cluster cluster, Backup backup) {
         topic.config().forEach((name, value) -> settings.put(prefix + "config/" + name, value));
       }
     }
-    return configMap(cluster.name() + "-restore", settings);
+    return renderConfigMap(cluster.name() + "-restore", settings);
   }
 
-  private Map<String, String> common(String clusterTag) {
+  private Map<String, String> commonSettings(String clusterTag) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("restic", BackupPod.RESTIC);
     settings.put("repository", backup.spec().value(BackupSpec.REPOSITORY));
@@ -55,10 +55,10 @@ record BackupSettings(Cluster cluster, Backup backup) {
     return settings;
   }
 
-  private ConfigMap configMap(String name, Map<String, String> settings) {
+  private ConfigMap renderConfigMap(String name, Map<String, String> settings) {
     Map<String, String> files = new LinkedHashMap<>();
     files.put("backup.properties", PropertiesText.write(settings));
-    files.put(ProvisionState.CLIENT_KEY, ProvisionState.client(cluster));
+    files.put(ProvisionState.CLIENT_KEY, ProvisionState.renderClientProperties(cluster));
     return ConfigMapRenderer.of(cluster, name, files);
   }
 }

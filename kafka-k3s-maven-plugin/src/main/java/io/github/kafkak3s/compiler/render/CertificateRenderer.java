@@ -15,11 +15,11 @@ public final class CertificateRenderer {
   private CertificateRenderer() {}
 
   /** Renders the certificate shared by all Kafka nodes. */
-  static GenericKubernetesResource ofNodes(Cluster cluster, Security security) {
+  static GenericKubernetesResource renderNodeCertificate(Cluster cluster, Security security) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("dnsNames", cluster.hostNames());
-    if (!cluster.addresses().isEmpty()) {
-      spec.put("ipAddresses", cluster.addresses());
+    if (!cluster.certificateIpAddresses().isEmpty()) {
+      spec.put("ipAddresses", cluster.certificateIpAddresses());
     }
     // Kafka nodes also connect to each other as clients.
     spec.put("usages", List.of("server auth", "client auth"));
@@ -27,7 +27,8 @@ public final class CertificateRenderer {
   }
 
   /** Renders a user's client certificate. */
-  static GenericKubernetesResource ofUser(Cluster cluster, Security security, String user) {
+  static GenericKubernetesResource renderUserCertificate(
+      Cluster cluster, Security security, String user) {
     Map<String, Object> spec = new LinkedHashMap<>(Map.of("usages", List.of("client auth")));
     return render(cluster, security, User.secretName(cluster.name(), user), user, spec);
   }
@@ -37,7 +38,8 @@ public final class CertificateRenderer {
    * contains the key and the certificate in one file, because Kafka's Java client requires that
    * format for a PEM keystore.
    */
-  public static Map<String, Object> ofClient(Cluster cluster, String user, String namespace) {
+  public static Map<String, Object> renderClientCertificate(
+      Cluster cluster, String user, String namespace) {
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("usages", List.of("client auth"));
     spec.put("additionalOutputFormats", List.of(Map.of("type", "CombinedPEM")));
@@ -60,7 +62,7 @@ public final class CertificateRenderer {
     spec.put("privateKey", Map.of("algorithm", "ECDSA", "encoding", "PKCS8", "size", 256));
     spec.put(
         "issuerRef", Map.of("group", issuer.group(), "kind", issuer.kind(), "name", issuer.name()));
-    return GenericObject.ofOperator(
-        "cert-manager.io/v1", "Certificate", Labels.metadata(cluster, name), spec);
+    return GenericObject.createCustomResource(
+        "cert-manager.io/v1", "Certificate", Labels.createMetadata(cluster, name), spec);
   }
 }

@@ -37,10 +37,10 @@ final class ConfigChecksum {
       Map<String, Object> rendered,
       Map<String, Object> patched,
       boolean withScript) {
-    SortedMap<String, Object> content = content(patched, withScript);
+    SortedMap<String, Object> content = entriesRequiringRestart(patched, withScript);
     Checksum checksum = new Checksum();
-    if (content.equals(content(rendered, withScript))) {
-      addShared(checksum, cluster, pool);
+    if (content.equals(entriesRequiringRestart(rendered, withScript))) {
+      addSharedConfig(checksum, cluster, pool);
       if (withScript) {
         checksum.add((String) content.get(FormatScript.SCRIPT_KEY));
       }
@@ -52,7 +52,7 @@ final class ConfigChecksum {
     return checksum.hex();
   }
 
-  private static void addShared(Checksum checksum, Cluster cluster, Pool pool) {
+  private static void addSharedConfig(Checksum checksum, Cluster cluster, Pool pool) {
     SortedSet<String> properties = new TreeSet<>();
     for (ClusterNode node : pool.nodes()) {
       properties.add(PropertiesText.write(withoutPerNodeValues(node)));
@@ -68,7 +68,8 @@ final class ConfigChecksum {
    *
    * @param withScript whether to include the format script, as older defaults do
    */
-  private static SortedMap<String, Object> content(Map<String, Object> map, boolean withScript) {
+  private static SortedMap<String, Object> entriesRequiringRestart(
+      Map<String, Object> map, boolean withScript) {
     SortedMap<String, Object> content = new TreeMap<>();
     for (String field : new String[] {"data", "binaryData"}) {
       if (map.get(field) instanceof Map<?, ?> entries) {
@@ -77,7 +78,10 @@ final class ConfigChecksum {
     }
     content.remove(FormatScript.POLICY_KEY);
     content.remove(Program.NODE.fileName());
-    content.remove(InSyncScript.KEY); // The readiness probe rereads its script on every run, so a change needs no restart.
+    content.remove(
+        InSyncScript
+            .KEY); // The readiness probe rereads its script on every run, so a change needs no
+    // restart.
     if (!withScript) {
       content.remove(FormatScript.SCRIPT_KEY);
     }

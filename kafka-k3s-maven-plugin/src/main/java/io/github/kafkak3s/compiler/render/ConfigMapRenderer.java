@@ -23,18 +23,18 @@ final class ConfigMapRenderer {
     }
     if (cluster.security().isPresent()) {
       // Kafka's command-line tools in the pod need client properties to connect over TLS.
-      data.put(ProvisionState.CLIENT_KEY, ProvisionState.client(cluster));
+      data.put(ProvisionState.CLIENT_KEY, ProvisionState.renderClientProperties(cluster));
     }
     data.put(logging.key(), logging.text());
-    data.put(FormatScript.SCRIPT_KEY, FormatScript.script(cluster, pool));
-    data.put(FormatScript.POLICY_KEY, FormatScript.policy(cluster));
+    data.put(FormatScript.SCRIPT_KEY, FormatScript.renderScript(cluster, pool));
+    data.put(FormatScript.POLICY_KEY, FormatScript.renderPolicy(cluster));
     return of(cluster, pool.configMapName(), data);
   }
 
   /** Creates a ConfigMap with the cluster's metadata. */
   static ConfigMap of(Cluster cluster, String name, Map<String, String> data) {
     ConfigMap map = new ConfigMap();
-    map.setMetadata(Labels.metadata(cluster, name));
+    map.setMetadata(Labels.createMetadata(cluster, name));
     map.setData(data);
     return map;
   }

@@ -48,38 +48,39 @@ public final class Containers {
 
   private Containers() {}
 
-  static Container format(Cluster cluster, Pool pool) {
-    Container container = container("format", cluster);
+  static Container renderFormatContainer(Cluster cluster, Pool pool) {
+    Container container = createKafkaPodContainer("format", cluster);
     container.setCommand(List.of(
         ENV,
         LOG_DIR,
         "KAFKA_HEAP_OPTS=-Xmx128m",
         "/bin/sh",
-        MountPaths.config(FormatScript.SCRIPT_KEY)));
+        MountPaths.configFilePath(FormatScript.SCRIPT_KEY)));
     container.setArgs(List.of(MountPaths.COPY));
-    container.setVolumeMounts(Volumes.mountsOfFormat(cluster, pool));
+    container.setVolumeMounts(Volumes.formatContainerMounts(cluster, pool));
     // The limits of the init container depend only on its own pool, so that setting a CPU limit in
     // one pool does not restart other pools.
-    Map<String, String> limits = limits(List.of(pool), "500m", "256Mi");
-    container.setResources(resources(Map.of("cpu", "100m", "memory", "256Mi"), limits));
-    return container;
-  }
-
-  static Container kafka(Cluster cluster, Pool pool) {
-    Container container = container("kafka", cluster);
-    container.setCommand(command(cluster, pool));
-    container.setArgs(arguments(cluster, pool));
-    container.setVolumeMounts(Volumes.mountsOfKafka(cluster, pool));
-    container.setPorts(ports(cluster, pool));
+    Map<String, String> limits = resourceLimitsFor(List.of(pool), "500m", "256Mi");
     container.setResources(
-        resources(pool.resources().requests(), pool.resources().limits()));
-    container.setStartupProbe(Probes.startup(cluster, pool));
-    container.setReadinessProbe(Probes.readiness(cluster, pool));
-    container.setLivenessProbe(Probes.liveness(cluster, pool));
+        createResourceRequirements(Map.of("cpu", "100m", "memory", "256Mi"), limits));
     return container;
   }
 
-  private static List<String> command(Cluster cluster, Pool pool) {
+  static Container renderKafkaContainer(Cluster cluster, Pool pool) {
+    Container container = createKafkaPodContainer("kafka", cluster);
+    container.setCommand(kafkaCommand(cluster, pool));
+    container.setArgs(kafkaArguments(cluster, pool));
+    container.setVolumeMounts(Volumes.mountsOfKafka(cluster, pool));
+    container.setPorts(renderPorts(cluster, pool));
+    container.setResources(
+        createResourceRequirements(pool.resources().requests(), pool.resources().limits()));
+    container.setStartupProbe(Probes.startupProbe(cluster, pool));
+    container.setReadinessProbe(Probes.readinessProbe(cluster, pool));
+    container.setLivenessProbe(Probes.livenessProbe(cluster, pool));
+    return container;
+  }
+
+  private static List<String> kafkaCommand(Cluster cluster, Pool pool) {
     int heap = pool.resources().heapMebibytes();
     List<String> command = new ArrayList<>();
     command.add(ENV);
@@ -89,24 +90,25 @@ public final class Containers {
     command.add("KAFKA_LOG4J_OPTS=" + LoggingFile.of(cluster).jvmOption());
     List<String> options = new ArrayList<>();
     if (Probes.waitsForReplicas(cluster, pool)) {
-      options.add(Probes.agent());
+      options.add(Probes.readinessAgentJvmOption());
     }
     options.addAll(pool.jvmOptions());
     if (!options.isEmpty()) {
-      command.add("KAFKA_OPTS=" + jvmOptions(options));
+      command.add("KAFKA_OPTS=" + joinJvmOptions(options));
     }
     if (cluster.security().isPresent()) {
-      command.add("CLASSPATH=" + MountPaths.config(Program.NODE.fileName()));
+      command.add("CLASSPATH=" + MountPaths.configFilePath(Program.NODE.fileName()));
     }
-    command.add(cluster.image().kind().tool("kafka-server-start"));
+    command.add(cluster.image().kind().toolPath("kafka-server-start"));
     return command;
   }
 
-  private static List<String> arguments(Cluster cluster, Pool pool) {
+  private static List<String> kafkaArguments(Cluster cluster, Pool pool) {
     List<String> arguments = new ArrayList<>();
-    arguments.add(MountPaths.config(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
+    arguments.add(MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")));
     if (cluster.security().isPresent()) {
-      SecurityOptions.reloading(Volumes.withOwnCertificate(cluster, pool))
+      SecurityOptions.certificateReloadProperties(
+              Volumes.listenersWithOwnCertificate(cluster, pool))
           .forEach((name, value) -> arguments.add("--override=" + name + "=" + value));
     }
     return arguments;
@@ -117,7 +119,7 @@ public final class Containers {
    * disables G1, which Kafka's start script enables, because the JVM does not start with two
    * collectors.
    */
-  private static String jvmOptions(List<String> options) {
+  private static String joinJvmOptions(List<String> options) {
     boolean isOther =
         options.stream().anyMatch(option -> OTHER_COLLECTOR.matcher(option).matches());
     return (isOther ? "-XX:-UseG1GC " : "") + String.join(" ", options);
@@ -127,31 +129,31 @@ public final class Containers {
    * Returns a container with the Kafka image that meets the {@code restricted} Pod Security
    * Standard.
    */
-  static Container ofImage(String name, Cluster cluster) {
-    return restricted(name, cluster.image().reference(), cluster);
+  static Container createWithKafkaImage(String name, Cluster cluster) {
+    return createRestrictedContainer(name, cluster.image().reference(), cluster);
   }
 
   /**
    * Returns a container that meets the {@code restricted} Pod Security Standard and uses the Kafka
    * image's pull policy.
    */
-  static Container restricted(String name, String image, Cluster cluster) {
+  static Container createRestrictedContainer(String name, String image, Cluster cluster) {
     Container container = new Container();
     container.setName(name);
     container.setImage(image);
     container.setImagePullPolicy(cluster.image().pullPolicy());
-    container.setSecurityContext(security());
+    container.setSecurityContext(restrictedSecurityContext());
     return container;
   }
 
-  private static Container container(String name, Cluster cluster) {
-    Container container = ofImage(name, cluster);
-    container.setEnv(List.of(podName()));
+  private static Container createKafkaPodContainer(String name, Cluster cluster) {
+    Container container = createWithKafkaImage(name, cluster);
+    container.setEnv(List.of(podNameEnvVar()));
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     return container;
   }
 
-  private static EnvVar podName() {
+  private static EnvVar podNameEnvVar() {
     ObjectFieldSelector field = new ObjectFieldSelector();
     field.setFieldPath("metadata.name");
     EnvVarSource source = new EnvVarSource();
@@ -159,7 +161,7 @@ public final class Containers {
     return new EnvVar("POD_NAME", null, source);
   }
 
-  private static SecurityContext security() {
+  private static SecurityContext restrictedSecurityContext() {
     Capabilities capabilities = new Capabilities();
     capabilities.setDrop(List.of("ALL"));
     SecurityContext context = new SecurityContext();
@@ -169,19 +171,19 @@ public final class Containers {
     return context;
   }
 
-  private static List<ContainerPort> ports(Cluster cluster, Pool pool) {
+  private static List<ContainerPort> renderPorts(Cluster cluster, Pool pool) {
     List<ContainerPort> ports = new ArrayList<>();
     for (Listener listener : cluster.listenersOf(pool.roles())) {
-      ports.add(port(listener.portName(), listener.port()));
+      ports.add(createPort(listener.portName(), listener.port()));
     }
     cluster
         .metrics()
         .flatMap(Metrics::jmxPort)
-        .ifPresent(port -> ports.add(port(Metrics.PORT_NAME, port)));
+        .ifPresent(port -> ports.add(createPort(Metrics.PORT_NAME, port)));
     return ports;
   }
 
-  static ContainerPort port(String name, int number) {
+  static ContainerPort createPort(String name, int number) {
     ContainerPort port = new ContainerPort();
     port.setName(name);
     port.setContainerPort(number);
@@ -194,24 +196,25 @@ public final class Containers {
    * one, because a ResourceQuota on {@code limits.cpu} rejects containers without a limit.
    */
   static Map<String, String> helperLimits(Cluster cluster, String cpu, String memory) {
-    return limits(cluster.pools(), cpu, memory);
+    return resourceLimitsFor(cluster.pools(), cpu, memory);
   }
 
-  private static Map<String, String> limits(List<Pool> pools, String cpu, String memory) {
+  private static Map<String, String> resourceLimitsFor(
+      List<Pool> pools, String cpu, String memory) {
     return pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"))
         ? Map.of("cpu", cpu, "memory", memory)
         : Map.of("memory", memory);
   }
 
-  public static ResourceRequirements resources(
+  public static ResourceRequirements createResourceRequirements(
       Map<String, String> requests, Map<String, String> limits) {
     ResourceRequirements resources = new ResourceRequirements();
-    resources.setRequests(quantities(requests));
-    resources.setLimits(quantities(limits));
+    resources.setRequests(parseQuantities(requests));
+    resources.setLimits(parseQuantities(limits));
     return resources;
   }
 
-  private static Map<String, Quantity> quantities(Map<String, String> texts) {
+  private static Map<String, Quantity> parseQuantities(Map<String, String> texts) {
     Map<String, Quantity> quantities = new LinkedHashMap<>();
     for (String name : new TreeSet<>(texts.keySet())) {
       quantities.put(name, new Quantity(texts.get(name)));

@@ -15,9 +15,9 @@ final class DisruptionBudgetRenderer {
     spec.setMaxUnavailable(new IntOrString(budget.maxUnavailable()));
     // AlwaysAllow would let a drain evict a broker that is still recovering its log.
     spec.setUnhealthyPodEvictionPolicy("IfHealthyBudget");
-    spec.setSelector(Labels.selector(Labels.selectingNodes(cluster, budget.role())));
+    spec.setSelector(Labels.toLabelSelector(Labels.kafkaNodeMatchLabels(cluster, budget.role())));
     PodDisruptionBudget object = new PodDisruptionBudget();
-    object.setMetadata(Labels.metadata(cluster, budget.name()));
+    object.setMetadata(Labels.createMetadata(cluster, budget.name()));
     object.setSpec(spec);
     return object;
   }

@@ -82,16 +82,16 @@ public final class ExporterRenderer {
   }
 
   /** Returns the value of the {@code kafka_cluster} label on every metric. */
-  static String label(Cluster cluster) {
+  static String clusterLabelValue(Cluster cluster) {
     return cluster.namespace() + "/" + cluster.name();
   }
 
   static Deployment render(Cluster cluster, Metrics metrics) {
-    PodSpec running = PodTemplateRenderer.restricted(cluster);
+    PodSpec running = PodTemplateRenderer.createRestrictedPodSpec(cluster);
     Placement.applyPodFields(metrics.spec().podFields(), running);
-    running.setContainers(List.of(container(cluster, metrics)));
-    running.setVolumes(Volumes.ofExporter(cluster));
-    return PodTemplateRenderer.deployment(
+    running.setContainers(List.of(renderContainer(cluster, metrics)));
+    running.setVolumes(Volumes.exporterVolumes(cluster));
+    return PodTemplateRenderer.renderHelperDeployment(
         cluster,
         name(cluster),
         Labels.EXPORTER,
@@ -99,42 +99,43 @@ public final class ExporterRenderer {
         running);
   }
 
-  private static Container container(Cluster cluster, Metrics metrics) {
+  private static Container renderContainer(Cluster cluster, Metrics metrics) {
     Listener listener = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
-    Container container = Containers.restricted(NAME, metrics.exporter().orElseThrow(), cluster);
+    Container container =
+        Containers.createRestrictedContainer(NAME, metrics.exporter().orElseThrow(), cluster);
     container.setArgs(List.of("--config=env:" + CONFIG, GATES));
     List<EnvVar> variables = new ArrayList<>();
-    variables.add(new EnvVar(CONFIG, configuration(cluster, listener), null));
+    variables.add(new EnvVar(CONFIG, renderCollectorConfig(cluster, listener), null));
     if (listener.requiresPassword()) {
-      variables.add(password(User.secretName(cluster.name(), Metrics.USER)));
+      variables.add(passwordEnvVar(User.secretName(cluster.name(), Metrics.USER)));
     }
     container.setEnv(variables);
-    container.setPorts(List.of(Containers.port(Metrics.PORT_NAME, PORT)));
+    container.setPorts(List.of(Containers.createPort(Metrics.PORT_NAME, PORT)));
     container.setReadinessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 3));
     container.setLivenessProbe(Probes.tcpProbe(Metrics.PORT_NAME, 10, 5, 6));
-    container.setResources(Containers.resources(
+    container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "128Mi"),
         Containers.helperLimits(cluster, "500m", "256Mi")));
     container.setVolumeMounts(Volumes.mountsOfExporter(cluster));
     return container;
   }
 
-  private static String configuration(Cluster cluster, Listener listener) {
+  private static String renderCollectorConfig(Cluster cluster, Listener listener) {
     boolean checksCertificates = listener.isEncrypted();
     String receivers = checksCertificates ? "kafkametrics, tlscheck" : "kafkametrics";
     StringBuilder text = new StringBuilder(CONFIGURATION.formatted(
         PORT,
-        label(cluster),
+        clusterLabelValue(cluster),
         checksCertificates ? TARGETS : "",
         receivers,
-        ProvisionState.userServers(cluster)));
+        ProvisionState.clientBootstrapServers(cluster)));
     if (listener.isEncrypted()) {
       text.append("    tls:\n");
-      file(text, "ca_file", "ca.crt");
+      appendTlsFileSetting(text, "ca_file", "ca.crt");
     }
     if (listener.requiresCertificate()) {
-      file(text, "cert_file", "tls.crt");
-      file(text, "key_file", "tls.key");
+      appendTlsFileSetting(text, "cert_file", "tls.crt");
+      appendTlsFileSetting(text, "key_file", "tls.key");
       text.append("      reload_interval: 1m\n");
     } else if (listener.requiresPassword()) {
       text.append(SASL.formatted(Metrics.USER, PASSWORD));
@@ -147,11 +148,11 @@ public final class ExporterRenderer {
     return text.toString();
   }
 
-  private static void file(StringBuilder text, String option, String name) {
+  private static void appendTlsFileSetting(StringBuilder text, String option, String name) {
     text.append("      %s: %s/%s\n".formatted(option, SecurityOptions.TLS_PATH, name));
   }
 
-  private static EnvVar password(String secret) {
+  private static EnvVar passwordEnvVar(String secret) {
     SecretKeySelector key = new SecretKeySelector();
     key.setName(secret);
     key.setKey("password");

@@ -23,15 +23,16 @@ import java.util.Optional;
 final class ExternalAccessRenderer {
   private ExternalAccessRenderer() {}
 
-  static List<Service> services(Cluster cluster, Listener listener) {
+  static List<Service> renderServices(Cluster cluster, Listener listener) {
     Exposure exposure = listener.exposure().orElseThrow();
     List<Service> services = new ArrayList<>();
     Service bootstrap =
-        service(cluster, listener, ServiceRenderer.bootstrapName(cluster), exposure.port());
+        renderService(cluster, listener, ServiceRenderer.bootstrapName(cluster), exposure.port());
     ServiceRenderer.selectBrokers(cluster, bootstrap.getSpec());
     services.add(bootstrap);
     for (ClusterNode broker : cluster.brokers()) {
-      Service service = service(cluster, listener, broker.podName(), exposure.portOf(broker.id()));
+      Service service =
+          renderService(cluster, listener, broker.podName(), exposure.portOf(broker.id()));
       service.getSpec().setSelector(Map.of("statefulset.kubernetes.io/pod-name", broker.podName()));
       // A broker can lead partitions before it is ready, so its Service must publish unready
       // addresses, as the headless Service does.
@@ -41,9 +42,10 @@ final class ExternalAccessRenderer {
     return services;
   }
 
-  private static Service service(Cluster cluster, Listener listener, String of, int externalPort) {
+  private static Service renderService(
+      Cluster cluster, Listener listener, String of, int externalPort) {
     ExposureType type = listener.exposure().orElseThrow().type();
-    ServicePort port = ServiceRenderer.port(listener);
+    ServicePort port = ServiceRenderer.toServicePort(listener);
     ServiceSpec spec = new ServiceSpec();
     switch (type) {
       case NODE_PORT -> {
@@ -57,23 +59,25 @@ final class ExternalAccessRenderer {
       case TRAEFIK -> spec.setType("ClusterIP");
     }
     spec.setPorts(List.of(port));
-    return ServiceRenderer.service(cluster, name(of, listener), spec);
+    return ServiceRenderer.createService(cluster, objectNameFor(of, listener), spec);
   }
 
-  private static String name(String of, Listener listener) {
+  private static String objectNameFor(String of, Listener listener) {
     return of + "-" + listener.portName();
   }
 
   /** Returns the Traefik TLS passthrough route, or empty for other exposure types. */
-  static Optional<GenericKubernetesResource> route(Cluster cluster, Listener listener) {
+  static Optional<GenericKubernetesResource> renderTraefikRoute(
+      Cluster cluster, Listener listener) {
     Exposure exposure = listener.exposure().orElseThrow();
     if (exposure.type() != ExposureType.TRAEFIK) {
       return Optional.empty();
     }
     List<Map<String, Object>> routes = new ArrayList<>();
-    routes.add(route(exposure.host(), ServiceRenderer.bootstrapName(cluster), listener));
+    routes.add(
+        renderTraefikRoute(exposure.host(), ServiceRenderer.bootstrapName(cluster), listener));
     for (ClusterNode broker : cluster.brokers()) {
-      routes.add(route(exposure.hostOf(broker.podName()), broker.podName(), listener));
+      routes.add(renderTraefikRoute(exposure.hostOf(broker.podName()), broker.podName(), listener));
     }
     Map<String, Object> spec = new LinkedHashMap<>();
     spec.put("entryPoints", List.of("websecure"));
@@ -82,12 +86,13 @@ final class ExternalAccessRenderer {
     return Optional.of(GenericObject.of(
         "traefik.io/v1alpha1",
         "IngressRouteTCP",
-        Labels.metadata(cluster, name(cluster.name(), listener)),
+        Labels.createMetadata(cluster, objectNameFor(cluster.name(), listener)),
         spec));
   }
 
-  private static Map<String, Object> route(String host, String of, Listener listener) {
-    Map<String, Object> service = Json.object("name", name(of, listener), "port", listener.port());
+  private static Map<String, Object> renderTraefikRoute(String host, String of, Listener listener) {
+    Map<String, Object> service =
+        Json.object("name", objectNameFor(of, listener), "port", listener.port());
     return Json.object("match", "HostSNI(`%s`)".formatted(host), "services", List.of(service));
   }
 }

@@ -12,7 +12,7 @@ final class FluxExemption {
   private FluxExemption() {}
 
   /** Adds the opt-out annotation if the object contains text that Flux would substitute. */
-  static void exempt(Map<String, Object> object) {
+  static void disableSubstitutionIfNeeded(Map<String, Object> object) {
     if (containsVariables(object)) {
       Annotations.add(object, SUBSTITUTE, "disabled");
     }

@@ -23,17 +23,18 @@ public final class FormatScript {
   public static final String SCRIPT_KEY = "format.sh";
   static final String POLICY_KEY = "format.policy";
 
-  private static final String TEMPLATE = Resources.text(FormatScript.class, "format.sh");
+  private static final String TEMPLATE = Resources.readText(FormatScript.class, "format.sh");
 
   /** The extra script section for controllers. */
   private static final String CONTROLLER =
-      Resources.text(FormatScript.class, "format-controller.sh");
+      Resources.readText(FormatScript.class, "format-controller.sh");
 
   /**
    * The format script for clusters in which the format policy file alone decides whether a disk may
    * be formatted.
    */
-  private static final String BY_POLICY = Resources.text(FormatScript.class, "format-by-policy.sh");
+  private static final String BY_POLICY =
+      Resources.readText(FormatScript.class, "format-by-policy.sh");
 
   /**
    * The first part of the format script, for pods that keep a copy of their config. Pods with older
@@ -69,27 +70,27 @@ public final class FormatScript {
   private FormatScript() {}
 
   /** Returns the script for the nodes of a pool. */
-  static String script(Cluster cluster, Pool pool) {
+  static String renderScript(Cluster cluster, Pool pool) {
     String template =
-        template(cluster, pool).replace("@restarted@", RESTARTED).replace("@exec@", "");
-    return fill(template + COPY, cluster, pool);
+        selectTemplate(cluster, pool).replace("@restarted@", RESTARTED).replace("@exec@", "");
+    return fillPlaceholders(template + COPY, cluster, pool);
   }
 
   /** Replaces the placeholders for paths, tools and arguments in a script template. */
-  public static String fill(String template, Cluster cluster, Pool pool) {
+  public static String fillPlaceholders(String template, Cluster cluster, Pool pool) {
     Storage storage = pool.storage();
     boolean isDynamic = cluster.hasDynamicQuorum();
 
     String version =
         cluster.metadataVersion().map(" --release-version="::concat).orElse("");
     return template
-        .replace("@formatted@", formatted(storage))
+        .replace("@formatted@", allDisksFormattedCondition(storage))
         .replace("@config@", MountPaths.CONFIG)
         .replace("@policy@", POLICY_KEY)
         .replace("@volume@", Storage.mountPath(storage.claimNames().get(0)))
         .replace("@metadata@", storage.logDirectories(NODE_ID).get(0))
-        .replace("@run-class@", cluster.image().kind().tool("kafka-run-class"))
-        .replace("@storage-tool@", cluster.image().kind().tool("kafka-storage"))
+        .replace("@run-class@", cluster.image().kind().toolPath("kafka-run-class"))
+        .replace("@storage-tool@", cluster.image().kind().toolPath("kafka-storage"))
         .replace("@cluster-id@", cluster.clusterId())
         // A controller without a voter list cannot elect itself leader, so it may always format an
         // empty disk.
@@ -98,13 +99,13 @@ public final class FormatScript {
   }
 
   /** Returns the additional shell conditions that test whether all disks are formatted. */
-  private static String formatted(Storage storage) {
+  private static String allDisksFormattedCondition(Storage storage) {
     return storage.logDirectories(NODE_ID).stream()
         .map(directory -> " &&\n  [ -f \"" + directory + "/meta.properties\" ]")
         .collect(Collectors.joining());
   }
 
-  public static String template(Cluster cluster, Pool pool) {
+  public static String selectTemplate(Cluster cluster, Pool pool) {
     if (cluster.bootstrapsAutomatically()) {
       return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER : "");
     }
@@ -122,7 +123,7 @@ public final class FormatScript {
    * Returns the format policy: whether the cluster may still bootstrap, and which pods may reformat
    * regardless.
    */
-  static String policy(Cluster cluster) {
+  static String renderPolicy(Cluster cluster) {
     KafkaSpec spec = cluster.spec();
     StringBuilder policy = new StringBuilder("bootstrap=" + spec.value(KafkaSpec.BOOTSTRAP) + "\n");
     if (!cluster.bootstrapsAutomatically()) {

@@ -30,7 +30,7 @@ public final class GenericObject {
    * Creates an operator's custom resource. Argo CD skips its dry run, because the CRD may be
    * installed in the same sync.
    */
-  static GenericKubernetesResource ofOperator(
+  static GenericKubernetesResource createCustomResource(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {
     metadata
         .getAnnotations()
@@ -39,7 +39,7 @@ public final class GenericObject {
   }
 
   /** Parses a spec from one of the plugin's YAML resources. */
-  public static Map<String, Object> spec(String text) {
+  public static Map<String, Object> parseSpec(String text) {
     YamlNode spec =
         YamlReader.readOne("spec", text, YamlLimits.LANGUAGE, new Findings()).orElseThrow();
     return Annotations.copyOf((Map<?, ?>) YamlTrees.of(spec));

@@ -31,7 +31,7 @@ public final class ImageList {
    * {@code docker.io/library/nginx:latest}. The first segment is a registry if it has a dot or a
    * port, or is {@code localhost}.
    */
-  static String qualified(String reference) {
+  static String qualifyReference(String reference) {
     int slash = reference.indexOf('/');
     String first = slash < 0 ? "" : reference.substring(0, slash);
     boolean hasRegistry = first.contains(".") || first.contains(":") || first.equals("localhost");
@@ -50,9 +50,9 @@ public final class ImageList {
   private void visit(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       for (String key : CONTAINERS) {
-        images(map.get(key), "image");
+        collectImages(map.get(key), "image");
       }
-      images(map.get("volumes"), "image", "reference");
+      collectImages(map.get("volumes"), "image", "reference");
       visit(map.values());
     } else if (tree instanceof Collection<?> items) {
       for (Object item : items) {
@@ -61,11 +61,11 @@ public final class ImageList {
     }
   }
 
-  private void images(Object items, String... path) {
+  private void collectImages(Object items, String... path) {
     if (items instanceof Collection<?> list) {
       for (Object item : list) {
-        if (YamlTrees.at(item, path) instanceof String reference && !reference.isBlank()) {
-          references.add(qualified(reference.strip()));
+        if (YamlTrees.valueAt(item, path) instanceof String reference && !reference.isBlank()) {
+          references.add(qualifyReference(reference.strip()));
         }
       }
     }

@@ -41,17 +41,17 @@ public final class Labels {
    * Returns the metadata of a namespaced object, with the generated labels followed by the user's
    * labels and annotations.
    */
-  public static ObjectMeta metadata(Cluster cluster, String name) {
+  public static ObjectMeta createMetadata(Cluster cluster, String name) {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(name);
     metadata.setNamespace(cluster.namespace());
-    metadata.setLabels(withUserEntries(common(cluster), cluster.labels()));
+    metadata.setLabels(withUserEntries(commonLabels(cluster), cluster.labels()));
     metadata.setAnnotations(new LinkedHashMap<>(cluster.annotations()));
     return metadata;
   }
 
   /** Returns the labels shared by all objects and pods. */
-  public static Map<String, String> common(Cluster cluster) {
+  public static Map<String, String> commonLabels(Cluster cluster) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("app.kubernetes.io/name", "kafka");
     labels.put("app.kubernetes.io/instance", cluster.name());
@@ -62,11 +62,11 @@ public final class Labels {
 
   /** Returns the labels of a pool's pods. */
   static Map<String, String> ofPods(Cluster cluster, Pool pool) {
-    Map<String, String> labels = common(cluster);
+    Map<String, String> labels = commonLabels(cluster);
     labels.put(POOL, pool.name());
     labels.put(NODE, YES);
     for (Role role : pool.roles()) {
-      labels.put(of(role), YES);
+      labels.put(roleLabelKey(role), YES);
     }
     return withUserEntries(labels, Located.values(pool.spec().value(PoolSpec.POD_LABELS)));
   }
@@ -74,36 +74,36 @@ public final class Labels {
   /**
    * Returns the labels of a provisioner or exporter pod. Kafka node selectors do not match them.
    */
-  public static Map<String, String> ofHelper(Cluster cluster, String helper) {
-    Map<String, String> labels = common(cluster);
+  public static Map<String, String> helperPodLabels(Cluster cluster, String helper) {
+    Map<String, String> labels = commonLabels(cluster);
     labels.put(helper, YES);
     return labels;
   }
 
   /** Returns the selector for a provisioner or exporter pod. */
   static LabelSelector helperSelector(Cluster cluster, String helper) {
-    return selector(selecting(cluster, helper, YES));
+    return toLabelSelector(matchLabelsWith(cluster, helper, YES));
   }
 
   /** Returns the labels that select all pods of the cluster. */
-  static Map<String, String> selectingAll(Cluster cluster) {
+  static Map<String, String> allPodsMatchLabels(Cluster cluster) {
     return Map.of(KafkaCluster.LABEL, cluster.name());
   }
 
   /** Returns the selector for a pool's pods. */
   static LabelSelector poolSelector(Cluster cluster, Pool pool) {
-    return selector(selecting(cluster, POOL, pool.name()));
+    return toLabelSelector(matchLabelsWith(cluster, POOL, pool.name()));
   }
 
   /**
    * Returns the labels that select the Kafka nodes with a role, or all Kafka nodes if the role is
    * empty.
    */
-  public static Map<String, String> selectingNodes(Cluster cluster, Optional<Role> role) {
-    return selecting(cluster, role.isPresent() ? of(role.get()) : NODE, YES);
+  public static Map<String, String> kafkaNodeMatchLabels(Cluster cluster, Optional<Role> role) {
+    return matchLabelsWith(cluster, role.isPresent() ? roleLabelKey(role.get()) : NODE, YES);
   }
 
-  static LabelSelector selector(Map<String, String> labels) {
+  static LabelSelector toLabelSelector(Map<String, String> labels) {
     LabelSelector selector = new LabelSelector();
     selector.setMatchLabels(labels);
     return selector;
@@ -118,14 +118,14 @@ public final class Labels {
     return ours;
   }
 
-  private static Map<String, String> selecting(Cluster cluster, String key, String value) {
+  private static Map<String, String> matchLabelsWith(Cluster cluster, String key, String value) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put(KafkaCluster.LABEL, cluster.name());
     labels.put(key, value);
     return labels;
   }
 
-  private static String of(Role role) {
-    return "kafka-k3s/" + role.word();
+  private static String roleLabelKey(Role role) {
+    return "kafka-k3s/" + role.configValue();
   }
 }

@@ -29,14 +29,18 @@ record LoggingFile(String key, String text, String jvmOption) {
     if (cluster.release().has(Threshold.LOG4J2)) {
       String key = "log4j2.yaml";
       return new LoggingFile(
-          key, log4j2(logging), "-Dlog4j2.configurationFile=" + MountPaths.config(key));
+          key,
+          renderLog4j2Config(logging),
+          "-Dlog4j2.configurationFile=" + MountPaths.configFilePath(key));
     }
     String key = "log4j.properties";
     return new LoggingFile(
-        key, log4j1(logging), "-Dlog4j.configuration=file:" + MountPaths.config(key));
+        key,
+        renderLog4j1Config(logging),
+        "-Dlog4j.configuration=file:" + MountPaths.configFilePath(key));
   }
 
-  private static String log4j2(LoggingSpec logging) {
+  private static String renderLog4j2Config(LoggingSpec logging) {
     Map<String, Object> root =
         Json.object("level", logging.root(), "AppenderRef", List.of(Map.of("ref", "STDOUT")));
     Map<String, Object> loggers = Json.object("Root", root);
@@ -56,7 +60,7 @@ record LoggingFile(String key, String text, String jvmOption) {
     return YamlWriter.write(Map.of("Configuration", configuration));
   }
 
-  private static String log4j1(LoggingSpec logging) {
+  private static String renderLog4j1Config(LoggingSpec logging) {
     Map<String, String> lines = new LinkedHashMap<>();
     lines.put("log4j.rootLogger", logging.root() + ", stdout");
     lines.put("log4j.appender.stdout", "org.apache.log4j.ConsoleAppender");

@@ -16,29 +16,31 @@ public final class MonitoringRenderer {
   private MonitoringRenderer() {}
 
   /** Renders a PodMonitor for all pods of the cluster that have a metrics port. */
-  static GenericKubernetesResource podMonitor(Cluster cluster) {
+  static GenericKubernetesResource renderPodMonitor(Cluster cluster) {
     Map<String, Object> spec = new LinkedHashMap<>();
-    spec.put("selector", Map.of("matchLabels", Labels.selectingAll(cluster)));
+    spec.put("selector", Map.of("matchLabels", Labels.allPodsMatchLabels(cluster)));
     spec.put("podMetricsEndpoints", List.of(Map.of("port", Metrics.PORT_NAME)));
-    return GenericObject.ofOperator(
-        API, "PodMonitor", Labels.metadata(cluster, cluster.name()), spec);
+    return GenericObject.createCustomResource(
+        API, "PodMonitor", Labels.createMetadata(cluster, cluster.name()), spec);
   }
 
-  static GenericKubernetesResource alerts(Cluster cluster) {
-    Map<String, Object> groups = GenericObject.spec(
-        fill(resource("alerts.yaml") + resource("certificate-alert.yaml"), cluster));
-    return GenericObject.ofOperator(
-        API, "PrometheusRule", Labels.metadata(cluster, cluster.name()), groups);
+  static GenericKubernetesResource renderAlerts(Cluster cluster) {
+    Map<String, Object> groups = GenericObject.parseSpec(fillPlaceholders(
+        readTemplate("alerts.yaml") + readTemplate("certificate-alert.yaml"), cluster));
+    return GenericObject.createCustomResource(
+        API, "PrometheusRule", Labels.createMetadata(cluster, cluster.name()), groups);
   }
 
   /**
    * Renders the Grafana dashboard. The file name is unique per cluster because Grafana loads all
    * dashboards into one folder.
    */
-  static ConfigMap dashboard(Cluster cluster) {
+  static ConfigMap renderDashboard(Cluster cluster) {
     String file = "kafka-%s-%s.json".formatted(cluster.namespace(), cluster.name());
     ConfigMap map = ConfigMapRenderer.of(
-        cluster, dashboardName(cluster), Map.of(file, fill(resource("dashboard.json"), cluster)));
+        cluster,
+        dashboardName(cluster),
+        Map.of(file, fillPlaceholders(readTemplate("dashboard.json"), cluster)));
     map.getMetadata().getLabels().put("grafana_dashboard", "1");
     return map;
   }
@@ -48,12 +50,12 @@ public final class MonitoringRenderer {
   }
 
   /** Replaces the placeholders in the text of alerts or a dashboard. */
-  public static String fill(String text, Cluster cluster) {
-    return text.replace("@cluster@", ExporterRenderer.label(cluster))
+  public static String fillPlaceholders(String text, Cluster cluster) {
+    return text.replace("@cluster@", ExporterRenderer.clusterLabelValue(cluster))
         .replace("@brokers@", Integer.toString(cluster.brokers().size()));
   }
 
-  public static String resource(String file) {
-    return Resources.text(MonitoringRenderer.class, "metrics/" + file);
+  public static String readTemplate(String file) {
+    return Resources.readText(MonitoringRenderer.class, "metrics/" + file);
   }
 }

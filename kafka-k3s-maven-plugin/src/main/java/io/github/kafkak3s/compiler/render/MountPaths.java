@@ -23,7 +23,7 @@ public final class MountPaths {
   private MountPaths() {}
 
   /** Returns the path of a key of the pool's ConfigMap. */
-  public static String config(String key) {
+  public static String configFilePath(String key) {
     return CONFIG + "/" + key;
   }
 }

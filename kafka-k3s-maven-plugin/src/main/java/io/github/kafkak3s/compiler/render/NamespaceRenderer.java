@@ -26,14 +26,15 @@ final class NamespaceRenderer {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setName(cluster.namespace());
     metadata.setLabels(Labels.withUserEntries(labels, cluster.labels()));
-    metadata.setAnnotations(Labels.withUserEntries(pruneProtection(), cluster.annotations()));
+    metadata.setAnnotations(
+        Labels.withUserEntries(pruneProtectionAnnotations(), cluster.annotations()));
     Namespace namespace = new Namespace();
     namespace.setMetadata(metadata);
     return namespace;
   }
 
   /** Returns the annotations that stop Argo CD and Flux from deleting an object. */
-  static Map<String, String> pruneProtection() {
+  static Map<String, String> pruneProtectionAnnotations() {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false");
     annotations.put("kustomize.toolkit.fluxcd.io/prune", "disabled");
@@ -41,8 +42,8 @@ final class NamespaceRenderer {
   }
 
   /**
-   * Returns whether the namespace name contains "kafka" or the cluster name as a word, as in {@code
-   * kafka-prod}.
+   * Returns whether the namespace name contains "kafka" or the cluster name as a word, as in
+   * {@code kafka-prod}.
    */
   private static boolean isDedicatedToKafka(Cluster cluster) {
     String words = "-" + cluster.namespace() + "-";

@@ -26,29 +26,30 @@ public final class NetworkPolicyRenderer {
   private NetworkPolicyRenderer() {}
 
   static NetworkPolicy render(Cluster cluster) {
-    LabelSelector nodes = Labels.selector(Labels.selectingNodes(cluster, Optional.empty()));
+    LabelSelector nodes =
+        Labels.toLabelSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.empty()));
     List<NetworkPolicyIngressRule> rules = new ArrayList<>();
-    List<NetworkPolicyPort> ofNodes = ports(cluster, Listener.Purpose.BROKERS);
-    ofNodes.addAll(ports(cluster, Listener.Purpose.CONTROLLERS));
-    rules.add(new NetworkPolicyIngressRule(List.of(peer(nodes)), ofNodes));
+    List<NetworkPolicyPort> ofNodes = listenerPortsFor(cluster, Listener.Purpose.BROKERS);
+    ofNodes.addAll(listenerPortsFor(cluster, Listener.Purpose.CONTROLLERS));
+    rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(nodes)), ofNodes));
     if (cluster.needsProvisioner()) {
       LabelSelector provision = Labels.helperSelector(cluster, Labels.PROVISION);
       List<NetworkPolicyPort> ports = new ArrayList<>();
-      ports.add(port(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()));
+      ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()));
       if (cluster.hasPasswords()) {
         // The provisioner verifies passwords on the client listener.
-        ports.add(port(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
+        ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
       }
-      rules.add(new NetworkPolicyIngressRule(List.of(peer(provision)), ports));
+      rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(provision)), ports));
     }
     if (cluster.backup().isPresent()) {
       rules.add(new NetworkPolicyIngressRule(
-          List.of(peer(Labels.helperSelector(cluster, Labels.BACKUP))),
-          List.of(port(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()))));
+          List.of(podSelectorPeer(Labels.helperSelector(cluster, Labels.BACKUP))),
+          List.of(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()))));
     }
     rules.add(new NetworkPolicyIngressRule(
-        clients(cluster, nodes), ports(cluster, Listener.Purpose.CLIENTS)));
-    List<NetworkPolicyPort> external = ports(cluster, Listener.Purpose.EXTERNAL);
+        clientPeers(cluster, nodes), listenerPortsFor(cluster, Listener.Purpose.CLIENTS)));
+    List<NetworkPolicyPort> external = listenerPortsFor(cluster, Listener.Purpose.EXTERNAL);
     if (!external.isEmpty()) {
       // External clients appear with a Kubernetes node's address, so no peer selector can match
       // them.
@@ -56,50 +57,51 @@ public final class NetworkPolicyRenderer {
     }
     cluster
         .metrics()
-        .ifPresent(
-            metrics -> metrics.jmxPort().ifPresent(port -> rules.add(readers(metrics, port))));
-    return policy(cluster, cluster.name(), nodes, rules);
+        .ifPresent(metrics ->
+            metrics.jmxPort().ifPresent(port -> rules.add(metricsIngressRule(metrics, port))));
+    return createPolicy(cluster, cluster.name(), nodes, rules);
   }
 
   /** Renders the policy that controls who may scrape the exporter. */
-  static NetworkPolicy ofExporter(Cluster cluster, Metrics metrics) {
-    return policy(
+  static NetworkPolicy renderExporterPolicy(Cluster cluster, Metrics metrics) {
+    return createPolicy(
         cluster,
         ExporterRenderer.name(cluster),
         Labels.helperSelector(cluster, Labels.EXPORTER),
-        List.of(readers(metrics, ExporterRenderer.PORT)));
+        List.of(metricsIngressRule(metrics, ExporterRenderer.PORT)));
   }
 
-  private static NetworkPolicy policy(
+  private static NetworkPolicy createPolicy(
       Cluster cluster, String name, LabelSelector pods, List<NetworkPolicyIngressRule> rules) {
     NetworkPolicySpec spec = new NetworkPolicySpec();
     spec.setPodSelector(pods);
     spec.setPolicyTypes(List.of("Ingress"));
     spec.setIngress(rules);
     NetworkPolicy policy = new NetworkPolicy();
-    policy.setMetadata(Labels.metadata(cluster, name));
+    policy.setMetadata(Labels.createMetadata(cluster, name));
     policy.setSpec(spec);
     return policy;
   }
 
-  private static NetworkPolicyIngressRule readers(Metrics metrics, int port) {
-    return new NetworkPolicyIngressRule(peers(metrics.namespaces()), List.of(port(port)));
+  private static NetworkPolicyIngressRule metricsIngressRule(Metrics metrics, int port) {
+    return new NetworkPolicyIngressRule(
+        peersForNamespaces(metrics.namespaces()), List.of(tcpPort(port)));
   }
 
-  private static NetworkPolicyPeer peer(LabelSelector pods) {
+  private static NetworkPolicyPeer podSelectorPeer(LabelSelector pods) {
     NetworkPolicyPeer peer = new NetworkPolicyPeer();
     peer.setPodSelector(pods);
     return peer;
   }
 
-  private static List<NetworkPolicyPeer> clients(Cluster cluster, LabelSelector nodes) {
-    List<NetworkPolicyPeer> clients = peers(cluster.clientNamespaces());
+  private static List<NetworkPolicyPeer> clientPeers(Cluster cluster, LabelSelector nodes) {
+    List<NetworkPolicyPeer> clients = peersForNamespaces(cluster.clientNamespaces());
     if (!cluster.clientNamespaces().isEmpty()) {
       // Kafka's command-line tools in the pods connect as clients.
-      clients.add(peer(nodes));
+      clients.add(podSelectorPeer(nodes));
     }
     if (!cluster.clientNamespaces().isEmpty() && cluster.hasExporter()) {
-      clients.add(peer(Labels.helperSelector(cluster, Labels.EXPORTER)));
+      clients.add(podSelectorPeer(Labels.helperSelector(cluster, Labels.EXPORTER)));
     }
     return clients;
   }
@@ -108,29 +110,30 @@ public final class NetworkPolicyRenderer {
    * Returns peers for all pods in the given namespaces. A rule without peers admits every source,
    * including pods on the host network, which no selector matches.
    */
-  private static List<NetworkPolicyPeer> peers(List<String> namespaces) {
+  private static List<NetworkPolicyPeer> peersForNamespaces(List<String> namespaces) {
     List<NetworkPolicyPeer> peers = new ArrayList<>();
     for (String name : namespaces) {
-      peers.add(namespaces(Map.of("kubernetes.io/metadata.name", name)));
+      peers.add(namespaceSelectorPeer(Map.of("kubernetes.io/metadata.name", name)));
     }
     return peers;
   }
 
-  public static NetworkPolicyPeer namespaces(Map<String, String> labels) {
+  public static NetworkPolicyPeer namespaceSelectorPeer(Map<String, String> labels) {
     NetworkPolicyPeer peer = new NetworkPolicyPeer();
-    peer.setNamespaceSelector(Labels.selector(new LinkedHashMap<>(labels)));
+    peer.setNamespaceSelector(Labels.toLabelSelector(new LinkedHashMap<>(labels)));
     return peer;
   }
 
-  public static List<NetworkPolicyPort> ports(Cluster cluster, Listener.Purpose purpose) {
+  public static List<NetworkPolicyPort> listenerPortsFor(
+      Cluster cluster, Listener.Purpose purpose) {
     List<NetworkPolicyPort> ports = new ArrayList<>();
     for (Listener listener : cluster.listenersFor(purpose)) {
-      ports.add(port(listener.port()));
+      ports.add(tcpPort(listener.port()));
     }
     return ports;
   }
 
-  private static NetworkPolicyPort port(int number) {
+  private static NetworkPolicyPort tcpPort(int number) {
     NetworkPolicyPort port = new NetworkPolicyPort();
     port.setPort(new IntOrString(number));
     port.setProtocol("TCP");

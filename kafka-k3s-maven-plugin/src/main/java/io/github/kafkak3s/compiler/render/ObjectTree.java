@@ -38,7 +38,7 @@ final class ObjectTree {
       if (field.getName().equals(MORE)) {
         copy((Map<?, ?>) read(field, object), tree);
       } else {
-        put(tree, jsonName(field), read(field, object));
+        putUnlessEmpty(tree, jsonName(field), read(field, object));
       }
     }
     return tree;
@@ -50,13 +50,13 @@ final class ObjectTree {
    */
   private static Map<String, Object> ofVolume(Volume volume) {
     Map<String, Object> tree = new LinkedHashMap<>();
-    put(tree, "configMap", volume.getConfigMap());
-    put(tree, "emptyDir", volume.getEmptyDir());
+    putUnlessEmpty(tree, "configMap", volume.getConfigMap());
+    putUnlessEmpty(tree, "emptyDir", volume.getEmptyDir());
     copy(volume.getAdditionalProperties(), tree);
     if (tree.isEmpty()) {
       throw new IllegalStateException("no tree for the source of volume " + volume.getName());
     }
-    put(tree, "name", volume.getName());
+    putUnlessEmpty(tree, "name", volume.getName());
     return tree;
   }
 
@@ -80,20 +80,20 @@ final class ObjectTree {
 
   private static void copy(Map<?, ?> source, Map<String, Object> target) {
     for (Map.Entry<?, ?> entry : source.entrySet()) {
-      put(target, (String) entry.getKey(), entry.getValue());
+      putUnlessEmpty(target, (String) entry.getKey(), entry.getValue());
     }
   }
 
-  private static void put(Map<String, Object> target, String key, Object value) {
+  private static void putUnlessEmpty(Map<String, Object> target, String key, Object value) {
     boolean absent = value == null
         || value instanceof Map<?, ?> map && map.isEmpty()
         || value instanceof Collection<?> list && list.isEmpty();
     if (!absent) {
-      target.put(key, plain(value));
+      target.put(key, toTreeValue(value));
     }
   }
 
-  private static Object plain(Object value) {
+  private static Object toTreeValue(Object value) {
     if (value instanceof String || value instanceof Number || value instanceof Boolean) {
       return value;
     }
@@ -111,7 +111,7 @@ final class ObjectTree {
     if (value instanceof Collection<?> items) {
       List<Object> tree = new ArrayList<>(items.size());
       for (Object item : items) {
-        tree.add(plain(item));
+        tree.add(toTreeValue(item));
       }
       return tree;
     }

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Handles environment variables that a patch adds to a container, but that the container's {@code
- * env NAME=…} command would override. Variables that hold lists are appended to the value in the
- * command; all other variables are reported.
+ * Handles environment variables that a patch adds to a container, but that the container's
+ * {@code env NAME=…} command would override. Variables that hold lists are appended to the value in
+ * the command; all other variables are reported.
  *
  * @param addsLists whether to append list-valued variables; false for older defaults, to avoid
- * restarting pods
+ *     restarting pods
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
   /** The separator of each list-valued variable. */
@@ -35,19 +35,19 @@ record PatchedVariables(boolean addsLists, Findings findings) {
    *
    * @param placeOf returns the source location of the patch that sets a variable
    */
-  List<PatchOperation> merged(YamlNode object, Function<String, Place> placeOf) {
+  List<PatchOperation> buildMergeOperations(YamlNode object, Function<String, Place> placeOf) {
     List<PatchOperation> operations = new ArrayList<>();
     for (String field : List.of("initContainers", "containers")) {
       List<YamlNode> containers = object.itemsAt("spec", "template", "spec", field);
       for (int i = 0; i < containers.size(); i++) {
         String command = "/spec/template/spec/%s/%s/command/".formatted(field, i);
-        merge(containers.get(i), command, placeOf, operations);
+        mergeContainerVariables(containers.get(i), command, placeOf, operations);
       }
     }
     return operations;
   }
 
-  private void merge(
+  private void mergeContainerVariables(
       YamlNode container,
       String pointer,
       Function<String, Place> placeOf,
@@ -68,13 +68,15 @@ record PatchedVariables(boolean addsLists, Findings findings) {
           operations.add(new PatchOperation(
               placeOf.apply(name), PatchOperation.Kind.REPLACE, pointer + i, "", both));
         } else {
-          report(container.textAt("name"), name, pointer + i, placeOf.apply(name));
+          reportOverriddenVariable(
+              container.textAt("name"), name, pointer + i, placeOf.apply(name));
         }
       }
     }
   }
 
-  private void report(String container, String name, String pointer, Place place) {
+  private void reportOverriddenVariable(
+      String container, String name, String pointer, Place place) {
     String help = container.equals("kafka") && FIELDS.containsKey(name)
         ? "set " + FIELDS.get(name) + " in kafka.yaml instead"
         : "patch " + pointer + " instead";

@@ -50,15 +50,15 @@ final class Patches {
   /** Returns the object with its patches applied. A failing patch is reported and skipped. */
   Map<String, Object> applyTo(Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
-    String target = target(kind, YamlTrees.at(object, "metadata", "name"));
+    String target = formatTarget(kind, YamlTrees.valueAt(object, "metadata", "name"));
     rendered.add(target);
     Map<String, Object> patched = object;
     List<ObjectPatch> done = new ArrayList<>();
     for (ObjectPatch patch : all) {
-      if (target(patch.kind(), patch.name()).equals(target)) {
+      if (formatTarget(patch.kind(), patch.name()).equals(target)) {
         done.add(patch);
         patched = apply(patched, patch, patch.operations(), findings);
-      } else if (otherTarget(patch).equals(target)) {
+      } else if (translatedTargetOf(patch).equals(target)) {
         done.add(patch);
         patched = applyTranslated(patched, patch, kind.equals("Deployment"));
       }
@@ -66,7 +66,7 @@ final class Patches {
     if (done.isEmpty()) {
       return patched;
     }
-    if (usesOfCopy(patched) < usesOfCopy(object)) {
+    if (countConfigCopyReferences(patched) < countConfigCopyReferences(object)) {
       findings.add(
           PATCH_FAILED,
           done.get(0).place(),
@@ -74,29 +74,31 @@ final class Patches {
               .formatted(target),
           "add to the lists and keys of the object instead of replacing them");
     }
-    return withVariables(patched, done);
+    return mergePatchedVariables(patched, done);
   }
 
-  private static long usesOfCopy(Map<String, Object> object) {
+  private static long countConfigCopyReferences(Map<String, Object> object) {
     return COPY.matcher(object.toString()).results().count();
   }
 
   /** Appends patched environment variables to the container commands that would override them. */
-  private Map<String, Object> withVariables(Map<String, Object> object, List<ObjectPatch> done) {
+  private Map<String, Object> mergePatchedVariables(
+      Map<String, Object> object, List<ObjectPatch> done) {
     Place first = done.get(0).place();
-    List<PatchOperation> operations = variables.merged(
-        node(object),
+    List<PatchOperation> operations = variables.buildMergeOperations(
+        toYamlNode(object),
         name -> done.stream()
             .flatMap(patch -> patch.operations().stream())
-            .filter(operation -> operation.tree().toString().contains(name))
+            .filter(operation -> operation.toTree().toString().contains(name))
             .map(PatchOperation::place)
             .findFirst()
             .orElse(first));
     return operations.isEmpty() ? object : apply(object, done.get(0), operations, findings);
   }
 
-  private static String otherTarget(ObjectPatch patch) {
-    return target(ProvisionPatch.otherKind(patch.kind(), patch.name()), patch.name());
+  private static String translatedTargetOf(ObjectPatch patch) {
+    return formatTarget(
+        ProvisionPatch.swapJobAndDeploymentKind(patch.kind(), patch.name()), patch.name());
   }
 
   /**
@@ -107,7 +109,7 @@ final class Patches {
       Map<String, Object> object, ObjectPatch patch, boolean isDeployment) {
     Map<String, Object> patched = object;
     for (PatchOperation operation : patch.operations()) {
-      List<PatchOperation> translated = ProvisionPatch.translated(operation, isDeployment);
+      List<PatchOperation> translated = ProvisionPatch.translateOperation(operation, isDeployment);
       Findings failures = new Findings();
       if (!translated.isEmpty()) {
         patched = apply(patched, patch, translated, failures);
@@ -126,11 +128,11 @@ final class Patches {
   }
 
   /** Reports patches whose target does not exist. Call this after all objects are patched. */
-  void reportWithoutTarget() {
+  void reportMissingTargets() {
     for (ObjectPatch patch : all) {
-      String target = target(patch.kind(), patch.name());
-      if (!rendered.contains(target) && !rendered.contains(otherTarget(patch))) {
-        String hint = NearestName.hint(target, rendered);
+      String target = formatTarget(patch.kind(), patch.name());
+      if (!rendered.contains(target) && !rendered.contains(translatedTargetOf(patch))) {
+        String hint = NearestName.didYouMeanHint(target, rendered);
         findings.add(
             UNKNOWN_ENVIRONMENT,
             patch.place(),
@@ -145,12 +147,12 @@ final class Patches {
       ObjectPatch patch,
       List<PatchOperation> operations,
       Findings findings) {
-    YamlNode document = node(object);
+    YamlNode document = toYamlNode(object);
     for (PatchOperation operation : operations) {
       try {
-        refuseUnwritable(operation);
-        document = JsonPatch.apply(document, node(operation.tree()));
-        refuseOtherIdentity(node(object), document);
+        rejectUnwritableValue(operation);
+        document = JsonPatch.apply(document, toYamlNode(operation.toTree()));
+        rejectIdentityChange(toYamlNode(object), document);
       } catch (JsonPatch.Failure failure) {
         findings.add(
             PATCH_FAILED,
@@ -158,7 +160,7 @@ final class Patches {
             "%s on %s does not apply: %s"
                 .formatted(
                     operation.kind().word(),
-                    target(patch.kind(), patch.name()),
+                    formatTarget(patch.kind(), patch.name()),
                     failure.getMessage()),
             "");
         return object;
@@ -166,19 +168,19 @@ final class Patches {
     }
     // The cast is safe: the patched document is still a map, because its kind field was verified
     // above.
-    return Annotations.copyOf((Map<?, ?>) YamlTrees.inOrder(document));
+    return Annotations.copyOf((Map<?, ?>) YamlTrees.toOrderedTree(document));
   }
 
   /**
    * Converts a tree to YAML nodes via JSON, which is valid YAML and keeps strings distinct from
    * numbers.
    */
-  private static YamlNode node(Map<String, Object> tree) {
+  private static YamlNode toYamlNode(Map<String, Object> tree) {
     return YamlReader.readOne("", JsonWriter.write(tree), YamlLimits.MANIFESTS, new Findings())
         .orElseThrow();
   }
 
-  private static void refuseOtherIdentity(YamlNode before, YamlNode after)
+  private static void rejectIdentityChange(YamlNode before, YamlNode after)
       throws JsonPatch.Failure {
     for (List<String> field : IDENTITY) {
       String[] path = field.toArray(String[]::new);
@@ -194,7 +196,7 @@ final class Patches {
    * Rejects added or replaced values that cannot be written to a manifest, such as null. A
    * {@code test} operation may use any value.
    */
-  private static void refuseUnwritable(PatchOperation operation) throws JsonPatch.Failure {
+  private static void rejectUnwritableValue(PatchOperation operation) throws JsonPatch.Failure {
     if (operation.kind() == Kind.ADD || operation.kind() == Kind.REPLACE) {
       try {
         YamlWriter.write(operation.value());
@@ -206,7 +208,7 @@ final class Patches {
     }
   }
 
-  private static String target(Object kind, Object name) {
+  private static String formatTarget(Object kind, Object name) {
     return kind + "/" + name;
   }
 }

@@ -31,18 +31,18 @@ public final class Placement {
   /** Copies the {@link PodSpecFields} from kafka.yaml to a pod. */
   static void applyPodFields(Map<String, Located<Object>> fields, PodSpec pod) {
     Located.values(fields).forEach(pod::setAdditionalProperty);
-    pod.setAdditionalProperty(TOLERATIONS, tolerations(fields));
+    pod.setAdditionalProperty(TOLERATIONS, tolerationsOf(fields));
   }
 
   /** Returns the pool's zone affinity and pod anti-affinity, or null if it has neither. */
-  static Affinity affinity(Cluster cluster, Pool pool) {
-    return affinity(cluster, pool, rolesToSpread(cluster, pool));
+  static Affinity renderAffinity(Cluster cluster, Pool pool) {
+    return renderAffinity(cluster, pool, rolesToSpread(cluster, pool));
   }
 
   /** Returns the affinity with an anti-affinity term for each of the given roles. */
-  public static Affinity affinity(Cluster cluster, Pool pool, List<Role> roles) {
-    Optional<String> written = pool.spec().given(PoolSpec.ZONE);
-    NodeAffinity zone = written.isPresent() ? inZone(written.get()) : null;
+  public static Affinity renderAffinity(Cluster cluster, Pool pool, List<Role> roles) {
+    Optional<String> written = pool.spec().optionalValue(PoolSpec.ZONE);
+    NodeAffinity zone = written.isPresent() ? zoneNodeAffinity(written.get()) : null;
     PodAntiAffinity apart = antiAffinity(cluster, pool, roles);
     if (zone == null && apart == null) {
       return null;
@@ -58,8 +58,8 @@ public final class Placement {
    * run elsewhere, so it tolerates an unreachable or not-ready Kubernetes node indefinitely, unless
    * the pool has its own toleration for that taint.
    */
-  static List<Object> tolerations(Pool pool) {
-    List<?> own = tolerations(pool.spec().podFields());
+  static List<Object> tolerationsOf(Pool pool) {
+    List<?> own = tolerationsOf(pool.spec().podFields());
     List<Object> tolerations = new ArrayList<>();
     if (pool.storage().isNodeLocal()) {
       for (String taint :
@@ -73,13 +73,13 @@ public final class Placement {
     return tolerations;
   }
 
-  private static List<?> tolerations(Map<String, Located<Object>> fields) {
+  private static List<?> tolerationsOf(Map<String, Located<Object>> fields) {
     return Located.values(fields).get(TOLERATIONS) instanceof List<?> own
         ? own.stream().distinct().toList()
         : List.of();
   }
 
-  private static NodeAffinity inZone(String zone) {
+  private static NodeAffinity zoneNodeAffinity(String zone) {
     NodeSelectorRequirement requirement =
         new NodeSelectorRequirement("topology.kubernetes.io/zone", "In", List.of(zone));
     NodeSelectorTerm term = new NodeSelectorTerm();
@@ -127,7 +127,8 @@ public final class Placement {
   private static PodAffinityTerm antiAffinityTerm(Cluster cluster, Role role) {
     PodAffinityTerm term = new PodAffinityTerm();
     term.setTopologyKey("kubernetes.io/hostname");
-    term.setLabelSelector(Labels.selector(Labels.selectingNodes(cluster, Optional.of(role))));
+    term.setLabelSelector(
+        Labels.toLabelSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.of(role))));
     return term;
   }
 

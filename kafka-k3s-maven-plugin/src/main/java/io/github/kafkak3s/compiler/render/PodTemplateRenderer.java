@@ -30,8 +30,8 @@ public final class PodTemplateRenderer {
     Map<String, String> annotations = new LinkedHashMap<>();
     annotations.put(CHECKSUM, configChecksum);
     pool.spec()
-        .given(PoolSpec.RESTART)
-        .or(() -> cluster.spec().given(KafkaSpec.RESTART))
+        .optionalValue(PoolSpec.RESTART)
+        .or(() -> cluster.spec().optionalValue(KafkaSpec.RESTART))
         .ifPresent(text -> annotations.put(RESTART, text));
     Optional<Integer> jmxPort = cluster.metrics().flatMap(Metrics::jmxPort);
     if (jmxPort.isPresent()) {
@@ -39,14 +39,15 @@ public final class PodTemplateRenderer {
     }
     Labels.withUserEntries(
         annotations, Located.values(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
-    return template(Labels.ofPods(cluster, pool), annotations, spec(cluster, pool));
+    return createPodTemplate(
+        Labels.ofPods(cluster, pool), annotations, renderKafkaPodSpec(cluster, pool));
   }
 
   /**
    * Returns the base pod spec for all pods of the cluster, which meets the {@code restricted} Pod
    * Security Standard.
    */
-  static PodSpec restricted(Cluster cluster) {
+  static PodSpec createRestrictedPodSpec(Cluster cluster) {
     PodSpec spec = new PodSpec();
     spec.setServiceAccountName(ServiceAccountRenderer.name(cluster));
     spec.setAutomountServiceAccountToken(false);
@@ -55,11 +56,11 @@ public final class PodTemplateRenderer {
     spec.setEnableServiceLinks(false);
     spec.setImagePullSecrets(
         cluster.image().pullSecrets().stream().map(LocalObjectReference::new).toList());
-    spec.setSecurityContext(security(cluster.image().kind().user()));
+    spec.setSecurityContext(podSecurityContext(cluster.image().kind().userId()));
     return spec;
   }
 
-  public static PodTemplateSpec template(
+  public static PodTemplateSpec createPodTemplate(
       Map<String, String> labels, Map<String, String> annotations, PodSpec pod) {
     ObjectMeta metadata = new ObjectMeta();
     metadata.setLabels(labels);
@@ -72,34 +73,34 @@ public final class PodTemplateRenderer {
    *
    * @param helper the label that selects its pod
    */
-  static Deployment deployment(
+  static Deployment renderHelperDeployment(
       Cluster cluster, String name, String helper, Map<String, String> annotations, PodSpec pod) {
     DeploymentSpec spec = new DeploymentSpec();
     spec.setReplicas(1);
     spec.setSelector(Labels.helperSelector(cluster, helper));
-    spec.setTemplate(template(Labels.ofHelper(cluster, helper), annotations, pod));
+    spec.setTemplate(createPodTemplate(Labels.helperPodLabels(cluster, helper), annotations, pod));
     Deployment deployment = new Deployment();
-    deployment.setMetadata(Labels.metadata(cluster, name));
+    deployment.setMetadata(Labels.createMetadata(cluster, name));
     deployment.setSpec(spec);
     return deployment;
   }
 
-  private static PodSpec spec(Cluster cluster, Pool pool) {
-    PodSpec spec = restricted(cluster);
+  private static PodSpec renderKafkaPodSpec(Cluster cluster, Pool pool) {
+    PodSpec spec = createRestrictedPodSpec(cluster);
     pool.spec()
-        .given(PoolSpec.RUN_AS_USER)
-        .ifPresent(user -> spec.setSecurityContext(security(user)));
+        .optionalValue(PoolSpec.RUN_AS_USER)
+        .ifPresent(user -> spec.setSecurityContext(podSecurityContext(user)));
     spec.setTerminationGracePeriodSeconds((long) pool.spec().value(PoolSpec.GRACE));
-    spec.setAffinity(Placement.affinity(cluster, pool));
+    spec.setAffinity(Placement.renderAffinity(cluster, pool));
     Placement.applyPodFields(pool.spec().podFields(), spec);
-    spec.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerations(pool));
-    spec.setInitContainers(List.of(Containers.format(cluster, pool)));
-    spec.setContainers(List.of(Containers.kafka(cluster, pool)));
-    spec.setVolumes(Volumes.volumes(cluster, pool));
+    spec.setAdditionalProperty(Placement.TOLERATIONS, Placement.tolerationsOf(pool));
+    spec.setInitContainers(List.of(Containers.renderFormatContainer(cluster, pool)));
+    spec.setContainers(List.of(Containers.renderKafkaContainer(cluster, pool)));
+    spec.setVolumes(Volumes.kafkaPodVolumes(cluster, pool));
     return spec;
   }
 
-  static PodSecurityContext security(long user) {
+  static PodSecurityContext podSecurityContext(long user) {
     SeccompProfile seccomp = new SeccompProfile();
     seccomp.setType("RuntimeDefault");
     PodSecurityContext context = new PodSecurityContext();

@@ -42,7 +42,7 @@ public final class Probes {
    * a port, a broker recovers the tail of each partition, or the whole log after some crashes, and
    * registers with the quorum.
    */
-  static Probe startup(Cluster cluster, Pool pool) {
+  static Probe startupProbe(Cluster cluster, Pool pool) {
     int minutes = 15;
     long reading = Quantity.of(pool.storage().size()).mebibytes() / MEBIBYTES_PER_MINUTE;
     // Grow in doubling steps, so that a small volume expansion does not restart the pods.
@@ -52,25 +52,25 @@ public final class Probes {
     return tcpProbe(portName(cluster, pool), 5, 2, minutes * 60 / 5);
   }
 
-  static Probe readiness(Cluster cluster, Pool pool) {
+  static Probe readinessProbe(Cluster cluster, Pool pool) {
     if (!waitsForReplicas(cluster, pool)) {
-      return portReadiness(cluster, pool);
+      return portReadinessProbe(cluster, pool);
     }
     Probe probe = new Probe();
     probe.setExec(new ExecAction(InSyncProbe.command(READINESS)));
-    return timed(probe, 5, 10, 3);
+    return applyTimings(probe, 5, 10, 3);
   }
 
   /** Returns a readiness probe that only checks whether the port is open. */
-  public static Probe portReadiness(Cluster cluster, Pool pool) {
+  public static Probe portReadinessProbe(Cluster cluster, Pool pool) {
     return tcpProbe(portName(cluster, pool), 5, 2, 3);
   }
 
   /** Returns the JVM option that loads the readiness agent. */
-  public static String agent() {
-    return InSyncProbe.agent(
+  public static String readinessAgentJvmOption() {
+    return InSyncProbe.agentJvmOption(
         MountPaths.CONFIG,
-        MountPaths.config(ConfigMapRenderer.propertiesKey("$(POD_NAME)")),
+        MountPaths.configFilePath(ConfigMapRenderer.propertiesKey("$(POD_NAME)")),
         READINESS);
   }
 
@@ -80,7 +80,7 @@ public final class Probes {
   }
 
   /** Returns a lenient liveness probe, because restarting a busy broker is worse than waiting. */
-  static Probe liveness(Cluster cluster, Pool pool) {
+  static Probe livenessProbe(Cluster cluster, Pool pool) {
     return tcpProbe(portName(cluster, pool), 10, 5, 6);
   }
 
@@ -90,10 +90,10 @@ public final class Probes {
     connect.setPort(new IntOrString(port));
     Probe probe = new Probe();
     probe.setTcpSocket(connect);
-    return timed(probe, periodSeconds, timeoutSeconds, failureThreshold);
+    return applyTimings(probe, periodSeconds, timeoutSeconds, failureThreshold);
   }
 
-  public static Probe timed(
+  public static Probe applyTimings(
       Probe probe, int periodSeconds, int timeoutSeconds, int failureThreshold) {
     probe.setPeriodSeconds(periodSeconds);
     probe.setTimeoutSeconds(timeoutSeconds);

@@ -14,7 +14,7 @@ public final class ProgramRenderer {
 
   private ProgramRenderer() {}
 
-  public static String name(Cluster cluster, Program program) {
+  public static String configMapName(Cluster cluster, Program program) {
     return cluster.name() + "-" + program.packageName() + "-program";
   }
 
@@ -22,14 +22,14 @@ public final class ProgramRenderer {
    * Returns the jar that a cluster runs: the released jar from the committed bundle if the bundle
    * keeps one, otherwise the current jar.
    */
-  public static Program.Jar jar(Cluster cluster, Program program) {
+  public static Program.Jar selectJar(Cluster cluster, Program program) {
     Program.Jar kept = cluster.defaults().releasedJars().get(program);
     return kept == null ? program.jar() : kept;
   }
 
   public static ConfigMap render(Cluster cluster, Program program) {
-    Program.Jar jar = jar(cluster, program);
-    ConfigMap map = ConfigMapRenderer.of(cluster, name(cluster, program), Map.of());
+    Program.Jar jar = selectJar(cluster, program);
+    ConfigMap map = ConfigMapRenderer.of(cluster, configMapName(cluster, program), Map.of());
     map.getMetadata().getAnnotations().put(SHA_256, jar.sha256());
     map.setBinaryData(Map.of(program.fileName(), jar.base64()));
     return map;
@@ -48,12 +48,12 @@ public final class ProgramRenderer {
   }
 
   /** Returns the comment for the file of a program's ConfigMap; empty for other objects. */
-  static String comment(Map<String, Object> object) {
-    if (YamlTrees.at(object, "metadata", "annotations", SHA_256) == null) {
+  static String fileHeaderComment(Map<String, Object> object) {
+    if (YamlTrees.valueAt(object, "metadata", "annotations", SHA_256) == null) {
       return "";
     }
     for (Program program : Program.values()) {
-      if (YamlTrees.at(object, "binaryData", program.fileName()) != null) {
+      if (YamlTrees.valueAt(object, "binaryData", program.fileName()) != null) {
         return program.description()
             + "\nSource, permissions and how to verify the SHA-256:"
             + "\nmvn kafka-k3s:explain -Dpage=what-runs-in-your-cluster";

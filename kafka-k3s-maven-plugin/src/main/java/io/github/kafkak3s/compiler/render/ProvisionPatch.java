@@ -26,7 +26,7 @@ final class ProvisionPatch {
   private ProvisionPatch() {}
 
   /** Maps the provisioner's Job to Deployment and vice versa. Other objects keep their kind. */
-  static String otherKind(String kind, String name) {
+  static String swapJobAndDeploymentKind(String kind, String name) {
     return name.endsWith("-provision") && KINDS.contains(kind)
         ? kind.equals("Job") ? "Deployment" : "Job"
         : kind;
@@ -36,7 +36,8 @@ final class ProvisionPatch {
    * Translates a patch operation from the Job to the Deployment or vice versa. Returns an empty
    * list if the target kind has no matching field.
    */
-  static List<PatchOperation> translated(PatchOperation operation, boolean isForDeployment) {
+  static List<PatchOperation> translateOperation(
+      PatchOperation operation, boolean isForDeployment) {
     String path = operation.path();
     boolean isInPod = path.startsWith(TEMPLATE) || path.startsWith("/metadata/");
     String here = isForDeployment ? CONTAINER : INIT_CONTAINER;
@@ -61,12 +62,12 @@ final class ProvisionPatch {
     return List.of(new PatchOperation(
         operation.place(),
         operation.kind(),
-        moved(path, here, there),
-        moved(operation.from(), here, there),
+        replacePathPrefix(path, here, there),
+        replacePathPrefix(operation.from(), here, there),
         operation.value()));
   }
 
-  private static String moved(String path, String here, String there) {
+  private static String replacePathPrefix(String path, String here, String there) {
     return path.equals(here) || path.startsWith(here + "/")
         ? there + path.substring(here.length())
         : path;

@@ -55,24 +55,24 @@ public final class ProvisionRenderer {
 
   /** Returns the name of the ConfigMap with the provisioner jar. */
   static String programName(Cluster cluster) {
-    return ProgramRenderer.name(cluster, Program.PROVISION);
+    return ProgramRenderer.configMapName(cluster, Program.PROVISION);
   }
 
   /** Returns the ConfigMaps that the Deployment mounts. */
-  static List<ConfigMap> configMaps(Cluster cluster) {
+  static List<ConfigMap> renderConfigMaps(Cluster cluster) {
     List<ConfigMap> maps = new ArrayList<>();
     maps.add(ProgramRenderer.render(cluster, Program.PROVISION));
-    for (String part : ProvisionState.parts(cluster)) {
-      maps.add(state(cluster, maps.size() - 1, part));
+    for (String part : ProvisionState.splitIntoParts(cluster)) {
+      maps.add(renderStateConfigMap(cluster, maps.size() - 1, part));
     }
     return maps;
   }
 
-  public static ConfigMap state(Cluster cluster, int part, String text) {
+  public static ConfigMap renderStateConfigMap(Cluster cluster, int part, String text) {
     Map<String, String> data = new LinkedHashMap<>();
     data.put(ProvisionState.STATE_KEY, text);
     if (part == 0) {
-      data.put(ProvisionState.CLIENT_KEY, ProvisionState.client(cluster));
+      data.put(ProvisionState.CLIENT_KEY, ProvisionState.renderClientProperties(cluster));
     }
     return ConfigMapRenderer.of(cluster, stateName(cluster, part), data);
   }
@@ -83,19 +83,19 @@ public final class ProvisionRenderer {
    * @param states the names of the ConfigMaps with the desired state
    * @param checksum the checksum of all mounted ConfigMaps
    */
-  static Deployment deployment(Cluster cluster, List<String> states, String checksum) {
-    Container provision = container(cluster, MountPaths.CONFIG);
-    provision.setCommand(command(cluster, "--apply"));
-    provision.setResources(resources(cluster));
+  static Deployment renderDeployment(Cluster cluster, List<String> states, String checksum) {
+    Container provision = renderContainer(cluster, MountPaths.CONFIG);
+    provision.setCommand(buildCommand(cluster, "--apply"));
+    provision.setResources(containerResources(cluster));
     // The idle container exists only so that patches that refer to it, by name or as the first
     // container, remain valid.
-    Container idle = Containers.ofImage("idle", cluster);
+    Container idle = Containers.createWithKafkaImage("idle", cluster);
     idle.setCommand(List.of("tail", "-f", "/dev/null"));
-    idle.setResources(Containers.resources(
+    idle.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "1m", "memory", "16Mi"), Containers.helperLimits(cluster, "100m", "32Mi")));
-    PodSpec pod = pod(cluster, states, programName(cluster));
+    PodSpec pod = renderPodSpec(cluster, states, programName(cluster));
     pod.setInitContainers(List.of(provision));
-    pod.setContainers(List.of(idle, mover(cluster)));
+    pod.setContainers(List.of(idle, renderMoverContainer(cluster)));
     // The bootstrap host name has four dots. With the default ndots of 5, the musl resolver tries
     // the Kubernetes node's search domains first, and gives up if one of them answers without a
     // record.
@@ -110,8 +110,8 @@ public final class ProvisionRenderer {
     update.setMaxSurge(new IntOrString(0));
     update.setMaxUnavailable(new IntOrString(1));
     Map<String, String> annotations = Map.of(PodTemplateRenderer.CHECKSUM, checksum);
-    Deployment deployment =
-        PodTemplateRenderer.deployment(cluster, name(cluster), Labels.PROVISION, annotations, pod);
+    Deployment deployment = PodTemplateRenderer.renderHelperDeployment(
+        cluster, name(cluster), Labels.PROVISION, annotations, pod);
     DeploymentSpec spec = deployment.getSpec();
     spec.setStrategy(new DeploymentStrategy(update, "RollingUpdate"));
     spec.setRevisionHistoryLimit(1);
@@ -122,16 +122,16 @@ public final class ProvisionRenderer {
     return deployment;
   }
 
-  private static Container mover(Cluster cluster) {
-    Container mover = container(cluster, MountPaths.CONFIG);
+  private static Container renderMoverContainer(Cluster cluster) {
+    Container mover = renderContainer(cluster, MountPaths.CONFIG);
     mover.setName(MOVER);
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", RUN_THEN_IDLE, MOVER));
-    command.addAll(command(cluster, "--move"));
+    command.addAll(buildCommand(cluster, "--move"));
     mover.setCommand(command);
     // The mover container does not manage users, so it gets no passwords.
-    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.config(ProvisionState.CLIENT_KEY)));
+    mover.setArgs(List.of(MountPaths.CONFIG, MountPaths.configFilePath(ProvisionState.CLIENT_KEY)));
     mover.getVolumeMounts().removeIf(mount -> mount.getMountPath().equals(MountPaths.PASSWORDS));
-    mover.setResources(resources(cluster));
+    mover.setResources(containerResources(cluster));
     return mover;
   }
 
@@ -139,29 +139,29 @@ public final class ProvisionRenderer {
    * Returns the resources of a provisioner container. The requests are low, because the pod
    * reserves them for its whole lifetime and is mostly idle.
    */
-  private static ResourceRequirements resources(Cluster cluster) {
-    return Containers.resources(
+  private static ResourceRequirements containerResources(Cluster cluster) {
+    return Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "64Mi"), Containers.helperLimits(cluster, "500m", "256Mi"));
   }
 
-  private static List<String> command(Cluster cluster, String... options) {
+  private static List<String> buildCommand(Cluster cluster, String... options) {
     List<String> command = new ArrayList<>(List.of(
         Containers.ENV,
         "LOG_DIR=" + MountPaths.TMP,
         "KAFKA_HEAP_OPTS=-Xmx64m",
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
         "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.PROVISION.fileName(),
-        cluster.image().kind().tool("kafka-run-class"),
+        cluster.image().kind().toolPath("kafka-run-class"),
         MAIN_CLASS));
     command.addAll(List.of(options));
     return command;
   }
 
   /** Returns the provisioner's pod spec, without containers. */
-  public static PodSpec pod(Cluster cluster, List<String> states, String program) {
-    PodSpec spec = PodTemplateRenderer.restricted(cluster);
-    Placement.applyPodFields(PodSpecFields.ofProvision(cluster.spec()), spec);
-    spec.setVolumes(Volumes.ofProvision(cluster, states, program));
+  public static PodSpec renderPodSpec(Cluster cluster, List<String> states, String program) {
+    PodSpec spec = PodTemplateRenderer.createRestrictedPodSpec(cluster);
+    Placement.applyPodFields(PodSpecFields.provisionerSchedulingFields(cluster.spec()), spec);
+    spec.setVolumes(Volumes.provisionerVolumes(cluster, states, program));
     return spec;
   }
 
@@ -170,19 +170,19 @@ public final class ProvisionRenderer {
    *
    * @param state the path of the desired state
    */
-  public static Container container(Cluster cluster, String state) {
-    Container container = Containers.ofImage(CONTAINER, cluster);
+  public static Container renderContainer(Cluster cluster, String state) {
+    Container container = Containers.createWithKafkaImage(CONTAINER, cluster);
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
-    container.setCommand(command(cluster));
+    container.setCommand(buildCommand(cluster));
     List<String> arguments = new ArrayList<>();
     arguments.add(state);
-    arguments.add(MountPaths.config(ProvisionState.CLIENT_KEY));
+    arguments.add(MountPaths.configFilePath(ProvisionState.CLIENT_KEY));
     if (cluster.hasPasswords()) {
       arguments.add(MountPaths.PASSWORDS);
-      arguments.add(ProvisionState.userServers(cluster));
+      arguments.add(ProvisionState.clientBootstrapServers(cluster));
     }
     container.setArgs(arguments);
-    container.setVolumeMounts(Volumes.mountsOfProvision(cluster));
+    container.setVolumeMounts(Volumes.provisionerMounts(cluster));
     return container;
   }
 }

@@ -32,10 +32,10 @@ public final class ProvisionState {
    * Splits the desired state across ConfigMaps. {@code kubectl apply} and Argo CD copy each object
    * into an annotation, and annotations are limited to 256 KiB.
    */
-  static List<String> parts(Cluster cluster) {
+  static List<String> splitIntoParts(Cluster cluster) {
     List<String> parts = new ArrayList<>();
     StringBuilder part = new StringBuilder();
-    for (String line : text(cluster).split("(?<=\n)")) {
+    for (String line : renderDesiredState(cluster).split("(?<=\n)")) {
       if (part.length() + line.length() > MAX_PART) {
         parts.add(part.toString());
         part.setLength(0);
@@ -47,7 +47,7 @@ public final class ProvisionState {
   }
 
   /** Returns the complete desired state as text. */
-  public static String text(Cluster cluster) {
+  public static String renderDesiredState(Cluster cluster) {
     StringBuilder text = new StringBuilder(
         "# The desired state of the cluster. Anything that is not listed here is left as it is.\n");
     // Since Kafka 4.1, a running cluster applies a changed min.insync.replicas only if it is set as
@@ -55,11 +55,11 @@ public final class ProvisionState {
     String minIsr = cluster.controllers().get(0).options().get(MIN_ISR).strip();
     text.append("default ").append(MIN_ISR).append('=').append(minIsr).append('\n');
     if (cluster.metadataVersion().isPresent()) {
-      MetadataVersions.features(cluster.metadataVersion().get())
+      MetadataVersions.featureLevelsOf(cluster.metadataVersion().get())
           .forEach((name, level) -> text.append("feature " + name + "=" + level + "\n"));
     }
     if (cluster.isScaledUp()) {
-      ScaleUpState.add(cluster, text);
+      ScaleUpState.appendState(cluster, text);
     }
     cluster.backup().ifPresent(backup -> {
       text.append("backup enabled\n");
@@ -70,11 +70,11 @@ public final class ProvisionState {
       text.append("topic ").append(topic.name()).append(topic.isAbsent() ? " absent" : "");
       topic.partitions().ifPresent(count -> text.append(" partitions=").append(count));
       topic.replicationFactor().ifPresent(count -> text.append(" replicas=").append(count));
-      endLine(topic.config(), text);
+      appendSettingsAndNewline(topic.config(), text);
     }
     cluster.security().filter(security -> !security.users().isEmpty()).ifPresent(security -> {
-      text.append("login ").append(login(security)).append('\n');
-      security.users().forEach(user -> add(user, text));
+      text.append("login ").append(authenticationMethod(security)).append('\n');
+      security.users().forEach(user -> appendUser(user, text));
     });
     return text.toString();
   }
@@ -92,21 +92,21 @@ public final class ProvisionState {
         .forEach((topic, former) -> text.append("shrink " + topic + " from=" + former + "\n"));
     cluster
         .spec()
-        .given(KafkaSpec.REBALANCE)
-        .flatMap(rebalance -> rebalance.given(RebalanceSpec.THROTTLE))
+        .optionalValue(KafkaSpec.REBALANCE)
+        .flatMap(rebalance -> rebalance.optionalValue(RebalanceSpec.THROTTLE))
         .ifPresent(rate -> text.append("throttle " + rate.amount().longValue() + "\n"));
   }
 
   /** Returns the users' authentication method: {@code mutual-tls} or a SASL mechanism name. */
-  private static String login(Security security) {
+  private static String authenticationMethod(Security security) {
     return security.authentication() == Authentication.OAUTH
         ? "oauthbearer"
         : security.authentication().word();
   }
 
-  private static void add(User user, StringBuilder text) {
+  private static void appendUser(User user, StringBuilder text) {
     text.append("user ").append(user.name()).append(user.isAbsent() ? " absent" : "");
-    endLine(user.quotas(), text);
+    appendSettingsAndNewline(user.quotas(), text);
     for (User.Permission permission : user.permissions()) {
       text.append(permission.isDenied() ? "deny " : "allow ")
           .append(String.join(
@@ -120,13 +120,13 @@ public final class ProvisionState {
     }
   }
 
-  private static void endLine(Map<String, ?> settings, StringBuilder text) {
+  private static void appendSettingsAndNewline(Map<String, ?> settings, StringBuilder text) {
     settings.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
     text.append('\n');
   }
 
   /** Returns the properties of a superuser client that connects to the inter-broker listener. */
-  static String client(Cluster cluster) {
+  static String renderClientProperties(Cluster cluster) {
     int port = cluster.mostSecureListener(Listener.Purpose.BROKERS).port();
     List<String> servers = cluster.brokers().stream()
         .limit(MAX_SERVERS)
@@ -136,13 +136,13 @@ public final class ProvisionState {
     client.put("bootstrap.servers", String.join(",", servers));
     if (cluster.security().isPresent()) {
       client.put("security.protocol", "SSL");
-      client.putAll(SecurityOptions.certificate());
+      client.putAll(SecurityOptions.certificateProperties());
     }
     return PropertiesText.write(client);
   }
 
   /** Returns the bootstrap servers for regular clients. */
-  static String userServers(Cluster cluster) {
+  static String clientBootstrapServers(Cluster cluster) {
     int port = cluster.mostSecureListener(Listener.Purpose.CLIENTS).port();
     return cluster.bootstrapHost() + ":" + port;
   }

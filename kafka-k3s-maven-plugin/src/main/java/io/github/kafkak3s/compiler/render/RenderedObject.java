@@ -14,7 +14,9 @@ public record RenderedObject(String fileName, Map<String, Object> tree) {
   /** Returns the object as YAML. */
   public String text() {
     StringBuilder comment = new StringBuilder();
-    ProgramRenderer.comment(tree).lines().forEach(line -> comment.append("# " + line + "\n"));
+    ProgramRenderer.fileHeaderComment(tree)
+        .lines()
+        .forEach(line -> comment.append("# " + line + "\n"));
     return comment + YamlWriter.write(CanonicalOrder.of(tree));
   }
 }

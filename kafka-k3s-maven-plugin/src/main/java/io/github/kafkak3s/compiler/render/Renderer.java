@@ -60,7 +60,7 @@ public final class Renderer {
         new Patches(patches, compatibility.appendsPatchedVariables(), findings),
         compatibility);
     renderer.renderAll();
-    renderer.patches.reportWithoutTarget();
+    renderer.patches.reportMissingTargets();
     return List.copyOf(renderer.rendered);
   }
 
@@ -76,8 +76,8 @@ public final class Renderer {
     add(ServiceRenderer.renderHeadless(cluster));
     add(ServiceRenderer.renderBootstrap(cluster));
     for (Listener listener : cluster.listenersFor(Listener.Purpose.EXTERNAL)) {
-      ExternalAccessRenderer.services(cluster, listener).forEach(this::add);
-      ExternalAccessRenderer.route(cluster, listener).ifPresent(this::add);
+      ExternalAccessRenderer.renderServices(cluster, listener).forEach(this::add);
+      ExternalAccessRenderer.renderTraefikRoute(cluster, listener).ifPresent(this::add);
     }
     if (ProgramRenderer.needsNodeJar(cluster)) {
       // The dot keeps this file name distinct from the file names of pools.
@@ -89,8 +89,8 @@ public final class Renderer {
       String checksum = addConfigMap(pool);
       add(
           pool.objectName(),
-          patches.applyTo(
-              tree(StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
+          patches.applyTo(toAdjustedTree(
+              StatefulSetRenderer.render(cluster, pool, checksum), Optional.of(pool))));
     }
     cluster
         .security()
@@ -98,54 +98,54 @@ public final class Renderer {
         .ifPresent(this::addCertificates);
     cluster.metrics().ifPresent(this::addMetrics);
     if (cluster.needsProvisioner() && !compatibility.replaceProvisioner(this::addWithHashedName)) {
-      addProvision();
+      addProvisioner();
     }
     if (cluster.backup().isPresent()) {
       new BackupRenderer(cluster, cluster.backup().get())
           .render(this::add, this::addWithHashedName);
     }
     if (cluster.hasAdmissionPolicy()) {
-      add(cluster.name(), AdmissionPolicyRenderer.policy(cluster));
-      add(cluster.name(), AdmissionPolicyRenderer.binding(cluster));
+      add(cluster.name(), AdmissionPolicyRenderer.renderPolicy(cluster));
+      add(cluster.name(), AdmissionPolicyRenderer.renderBinding(cluster));
     }
   }
 
-  private void addProvision() {
+  private void addProvisioner() {
     Checksum checksum = new Checksum();
     List<String> states = new ArrayList<>();
-    for (ConfigMap map : ProvisionRenderer.configMaps(cluster)) {
+    for (ConfigMap map : ProvisionRenderer.renderConfigMaps(cluster)) {
       String name = map.getMetadata().getName();
-      Map<String, Object> patched = patches.applyTo(tree(map, Optional.empty()));
+      Map<String, Object> patched = patches.applyTo(toAdjustedTree(map, Optional.empty()));
       checksum.add(YamlWriter.write(CanonicalOrder.of(patched)));
       add(name, patched);
       if (!name.equals(ProvisionRenderer.programName(cluster))) {
         states.add(name);
       }
     }
-    add(ProvisionRenderer.deployment(cluster, states, checksum.hex()));
+    add(ProvisionRenderer.renderDeployment(cluster, states, checksum.hex()));
   }
 
   private void addCertificates(Security security) {
-    add(CertificateRenderer.ofNodes(cluster, security));
+    add(CertificateRenderer.renderNodeCertificate(cluster, security));
     if (cluster.hasExporter()
         && cluster.mostSecureListener(Listener.Purpose.CLIENTS).requiresCertificate()) {
-      add(CertificateRenderer.ofUser(cluster, security, Metrics.USER));
+      add(CertificateRenderer.renderUserCertificate(cluster, security, Metrics.USER));
     }
   }
 
   private void addMetrics(Metrics metrics) {
     if (metrics.exporter().isPresent()) {
       add(ExporterRenderer.render(cluster, metrics));
-      add(NetworkPolicyRenderer.ofExporter(cluster, metrics));
+      add(NetworkPolicyRenderer.renderExporterPolicy(cluster, metrics));
     }
     if (metrics.hasPodMonitor()) {
-      add(MonitoringRenderer.podMonitor(cluster));
+      add(MonitoringRenderer.renderPodMonitor(cluster));
     }
     if (metrics.spec().value(MetricsSpec.ALERTS)) {
-      add(MonitoringRenderer.alerts(cluster));
+      add(MonitoringRenderer.renderAlerts(cluster));
     }
     if (metrics.spec().value(MetricsSpec.DASHBOARD)) {
-      add(MonitoringRenderer.dashboard(cluster));
+      add(MonitoringRenderer.renderDashboard(cluster));
     }
   }
 
@@ -154,7 +154,8 @@ public final class Renderer {
    * and patch targets use the name without the hash.
    */
   private String addWithHashedName(HasMetadata object) {
-    Map<String, Object> tree = new LinkedHashMap<>(patches.applyTo(tree(object, Optional.empty())));
+    Map<String, Object> tree =
+        new LinkedHashMap<>(patches.applyTo(toAdjustedTree(object, Optional.empty())));
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
     String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.of(tree))).hex();
@@ -167,7 +168,8 @@ public final class Renderer {
 
   /** Adds a pool's ConfigMap and returns its checksum after patching. */
   private String addConfigMap(Pool pool) {
-    Map<String, Object> map = tree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
+    Map<String, Object> map =
+        toAdjustedTree(ConfigMapRenderer.render(cluster, pool), Optional.of(pool));
     Map<String, Object> patched = patches.applyTo(map);
     add(pool.objectName(), patched);
     return ConfigChecksum.of(cluster, pool, map, patched, compatibility.checksumsFormatScript());
@@ -180,18 +182,18 @@ public final class Renderer {
 
   private void add(String owner, HasMetadata object) {
     if (compatibility.includes(object)) {
-      add(owner, patches.applyTo(tree(object, Optional.empty())));
+      add(owner, patches.applyTo(toAdjustedTree(object, Optional.empty())));
     }
   }
 
-  private Map<String, Object> tree(HasMetadata object, Optional<Pool> pool) {
+  private Map<String, Object> toAdjustedTree(HasMetadata object, Optional<Pool> pool) {
     compatibility.adjust(object, pool);
     return ObjectTree.of(object);
   }
 
   private void add(String owner, Map<String, Object> patched) {
     Map<String, Object> tree = new LinkedHashMap<>(patched);
-    FluxExemption.exempt(tree);
+    FluxExemption.disableSubstitutionIfNeeded(tree);
     DefaultsAnnotation.add(cluster.defaults(), tree);
     if (cluster.spec().value(KafkaSpec.STOPPED)) {
       StoppedPods.apply(tree);

@@ -20,32 +20,33 @@ final class ScaleUpState {
    * Appends a line for each controller that may need to join, with its address unless it joins
    * automatically, and a line for each topic category.
    */
-  static void add(Cluster cluster, StringBuilder text) {
+  static void appendState(Cluster cluster, StringBuilder text) {
     List<ClusterNode> controllers = cluster.hasDynamicQuorum() ? cluster.controllers() : List.of();
     for (ClusterNode node : controllers) {
       text.append("controller ").append(node.id());
       if (!node.options().containsKey(JOINS)) {
-        text.append(' ').append(addresses(cluster, node));
+        text.append(' ').append(controllerEndpoints(cluster, node));
       }
       text.append('\n');
     }
     Map<String, String> options = cluster.brokers().get(0).options();
-    replicate(text, "*", options.get("default.replication.factor"), null);
+    appendReplicationLine(text, "*", options.get("default.replication.factor"), null);
     addInternalTopics(cluster, text);
   }
 
   /** Appends the replication factors of Kafka's internal topics. */
   static void addInternalTopics(Cluster cluster, StringBuilder text) {
     Map<String, String> options = cluster.brokers().get(0).options();
-    replicate(text, "__consumer_offsets", options.get("offsets.topic.replication.factor"), null);
-    replicate(
+    appendReplicationLine(
+        text, "__consumer_offsets", options.get("offsets.topic.replication.factor"), null);
+    appendReplicationLine(
         text,
         "__transaction_state",
         options.get("transaction.state.log.replication.factor"),
         options.get("transaction.state.log.min.isr"));
     String shared = options.get("share.coordinator.state.topic.replication.factor");
     if (shared != null) {
-      replicate(
+      appendReplicationLine(
           text,
           "__share_group_state",
           shared,
@@ -53,13 +54,14 @@ final class ScaleUpState {
     }
   }
 
-  private static String addresses(Cluster cluster, ClusterNode node) {
+  private static String controllerEndpoints(Cluster cluster, ClusterNode node) {
     return cluster.listenersFor(Listener.Purpose.CONTROLLERS).stream()
         .map(listener -> listener.name() + "://" + node.host() + ":" + listener.port())
         .collect(Collectors.joining(","));
   }
 
-  private static void replicate(StringBuilder text, String topics, String factor, String minIsr) {
+  private static void appendReplicationLine(
+      StringBuilder text, String topics, String factor, String minIsr) {
     text.append("replicate ").append(topics).append(" replicas=").append(factor.strip());
     if (minIsr != null) {
       text.append(" min.insync.replicas=").append(minIsr.strip());

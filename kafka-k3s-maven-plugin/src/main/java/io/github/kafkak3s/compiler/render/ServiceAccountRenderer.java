@@ -9,7 +9,7 @@ final class ServiceAccountRenderer {
 
   static ServiceAccount render(Cluster cluster) {
     ServiceAccount account = new ServiceAccount();
-    account.setMetadata(Labels.metadata(cluster, name(cluster)));
+    account.setMetadata(Labels.createMetadata(cluster, name(cluster)));
     account.setAutomountServiceAccountToken(false);
     return account;
   }

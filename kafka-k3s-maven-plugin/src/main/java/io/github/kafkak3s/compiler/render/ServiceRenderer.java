@@ -23,9 +23,9 @@ final class ServiceRenderer {
     spec.setType("ClusterIP");
     spec.setClusterIP("None");
     spec.setPublishNotReadyAddresses(true);
-    spec.setSelector(Labels.selectingNodes(cluster, Optional.empty()));
-    spec.setPorts(ports(cluster.listeners()));
-    return service(cluster, headlessName(cluster), spec);
+    spec.setSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.empty()));
+    spec.setPorts(toServicePorts(cluster.listeners()));
+    return createService(cluster, headlessName(cluster), spec);
   }
 
   /** Renders the bootstrap Service, which exposes only the client listeners. */
@@ -33,8 +33,8 @@ final class ServiceRenderer {
     ServiceSpec spec = new ServiceSpec();
     spec.setType("ClusterIP");
     selectBrokers(cluster, spec);
-    spec.setPorts(ports(cluster.listenersFor(Listener.Purpose.CLIENTS)));
-    return service(cluster, bootstrapName(cluster), spec);
+    spec.setPorts(toServicePorts(cluster.listenersFor(Listener.Purpose.CLIENTS)));
+    return createService(cluster, bootstrapName(cluster), spec);
   }
 
   /**
@@ -42,7 +42,7 @@ final class ServiceRenderer {
    * Otherwise new clients would find no broker after a full outage.
    */
   static void selectBrokers(Cluster cluster, ServiceSpec spec) {
-    spec.setSelector(Labels.selectingNodes(cluster, Optional.of(Role.BROKER)));
+    spec.setSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.of(Role.BROKER)));
     spec.setPublishNotReadyAddresses(true);
   }
 
@@ -54,18 +54,18 @@ final class ServiceRenderer {
     return cluster.name();
   }
 
-  static Service service(Cluster cluster, String name, ServiceSpec spec) {
+  static Service createService(Cluster cluster, String name, ServiceSpec spec) {
     Service service = new Service();
-    service.setMetadata(Labels.metadata(cluster, name));
+    service.setMetadata(Labels.createMetadata(cluster, name));
     service.setSpec(spec);
     return service;
   }
 
-  private static List<ServicePort> ports(List<Listener> listeners) {
-    return listeners.stream().map(ServiceRenderer::port).toList();
+  private static List<ServicePort> toServicePorts(List<Listener> listeners) {
+    return listeners.stream().map(ServiceRenderer::toServicePort).toList();
   }
 
-  static ServicePort port(Listener listener) {
+  static ServicePort toServicePort(Listener listener) {
     ServicePort port = new ServicePort();
     port.setName(listener.portName());
     port.setPort(listener.port());

@@ -33,9 +33,9 @@ final class StatefulSetRenderer {
         new StatefulSetPersistentVolumeClaimRetentionPolicy("Retain", "Retain"));
     spec.setSelector(Labels.poolSelector(cluster, pool));
     spec.setTemplate(PodTemplateRenderer.render(cluster, pool, configChecksum));
-    spec.setVolumeClaimTemplates(Volumes.claims(cluster, pool));
+    spec.setVolumeClaimTemplates(Volumes.renderPvcTemplates(cluster, pool));
     StatefulSet set = new StatefulSet();
-    set.setMetadata(Labels.metadata(cluster, pool.objectName()));
+    set.setMetadata(Labels.createMetadata(cluster, pool.objectName()));
     set.setSpec(spec);
     return set;
   }

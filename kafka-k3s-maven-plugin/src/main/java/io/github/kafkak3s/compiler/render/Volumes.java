@@ -46,61 +46,62 @@ public final class Volumes {
   private Volumes() {}
 
   /** Returns the volumes of the pod template. The StatefulSet adds the PVC volumes. */
-  static List<Volume> volumes(Cluster cluster, Pool pool) {
+  static List<Volume> kafkaPodVolumes(Cluster cluster, Pool pool) {
     List<Volume> volumes = new ArrayList<>();
-    volumes.add(config(cluster, pool));
-    volumes.add(scratch(LOGS, "128Mi"));
-    volumes.add(scratch(TMP, "64Mi"));
-    cluster.security().ifPresent(security -> volumes.add(certificate(security)));
-    for (Listener listener : withOwnCertificate(cluster, pool)) {
+    volumes.add(poolConfigVolume(cluster, pool));
+    volumes.add(emptyDirVolume(LOGS, "128Mi"));
+    volumes.add(emptyDirVolume(TMP, "64Mi"));
+    cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
+    for (Listener listener : listenersWithOwnCertificate(cluster, pool)) {
       String secret = listener.exposure().flatMap(Exposure::certificate).orElseThrow();
-      volumes.add(volume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
+      volumes.add(
+          createVolume(TLS + "-" + listener.portName(), "secret", Map.of("secretName", secret)));
     }
     // The config copy volume is added last, so that the list indexes in users' patches stay valid.
     // Its size limit is ample, because a ConfigMap holds at most 1 MiB.
-    volumes.add(scratch(COPY, "16Mi"));
+    volumes.add(emptyDirVolume(COPY, "16Mi"));
     return volumes;
   }
 
   /** Returns the pool's ConfigMap, together with {@code node.jar} if the pool runs it. */
-  private static Volume config(Cluster cluster, Pool pool) {
+  private static Volume poolConfigVolume(Cluster cluster, Pool pool) {
     if (!ProgramRenderer.needsNodeJar(cluster, pool)) {
-      return configMap(CONFIG, pool.configMapName());
+      return configMapVolume(CONFIG, pool.configMapName());
     }
     List<Object> sources = List.of(
         Map.of("configMap", Map.of("name", pool.configMapName())),
-        Map.of("configMap", Map.of("name", ProgramRenderer.name(cluster, Program.NODE))));
-    return volume(CONFIG, "projected", Map.of("sources", sources));
+        Map.of("configMap", Map.of("name", ProgramRenderer.configMapName(cluster, Program.NODE))));
+    return createVolume(CONFIG, "projected", Map.of("sources", sources));
   }
 
-  static List<VolumeMount> mountsOfFormat(Cluster cluster, Pool pool) {
-    List<VolumeMount> mounts = mounts(cluster, pool, CONFIG);
-    mounts.add(mount(COPY, MountPaths.COPY));
+  static List<VolumeMount> formatContainerMounts(Cluster cluster, Pool pool) {
+    List<VolumeMount> mounts = commonMounts(cluster, pool, CONFIG);
+    mounts.add(createMount(COPY, MountPaths.COPY));
     return mounts;
   }
 
   static List<VolumeMount> mountsOfKafka(Cluster cluster, Pool pool) {
-    return mounts(cluster, pool, COPY);
+    return commonMounts(cluster, pool, COPY);
   }
 
-  private static List<VolumeMount> mounts(Cluster cluster, Pool pool, String config) {
+  private static List<VolumeMount> commonMounts(Cluster cluster, Pool pool, String config) {
     List<VolumeMount> mounts = new ArrayList<>();
-    mounts.add(readOnly(config, MountPaths.CONFIG));
+    mounts.add(readOnlyMount(config, MountPaths.CONFIG));
     for (String claim : pool.storage().claimNames()) {
-      mounts.add(mount(claim, Storage.mountPath(claim)));
+      mounts.add(createMount(claim, Storage.mountPath(claim)));
     }
-    mounts.add(mount(LOGS, MountPaths.LOGS));
-    mounts.add(mount(TMP, MountPaths.TMP));
+    mounts.add(createMount(LOGS, MountPaths.LOGS));
+    mounts.add(createMount(TMP, MountPaths.TMP));
     if (cluster.security().isPresent()) {
-      mounts.add(readOnly(TLS, SecurityOptions.TLS_PATH));
+      mounts.add(readOnlyMount(TLS, SecurityOptions.TLS_PATH));
     }
-    for (Listener listener : withOwnCertificate(cluster, pool)) {
-      mounts.add(readOnly(TLS + "-" + listener.portName(), SecurityOptions.tlsPath(listener)));
+    for (Listener listener : listenersWithOwnCertificate(cluster, pool)) {
+      mounts.add(readOnlyMount(TLS + "-" + listener.portName(), SecurityOptions.tlsPath(listener)));
     }
     return mounts;
   }
 
-  static List<Listener> withOwnCertificate(Cluster cluster, Pool pool) {
+  static List<Listener> listenersWithOwnCertificate(Cluster cluster, Pool pool) {
     return cluster.listenersOf(pool.roles()).stream()
         .filter(listener -> listener.exposure().flatMap(Exposure::certificate).isPresent())
         .toList();
@@ -110,20 +111,21 @@ public final class Volumes {
    * Returns the provisioner's volumes: the named ConfigMaps, a scratch directory and its
    * credentials.
    */
-  static List<Volume> ofProvision(Cluster cluster, List<String> states, String program) {
+  static List<Volume> provisionerVolumes(Cluster cluster, List<String> states, String program) {
     List<Volume> volumes = new ArrayList<>();
-    volumes.add(states.size() == 1 ? configMap(CONFIG, states.get(0)) : state(states));
-    volumes.add(configMap(PROGRAM, program));
-    volumes.add(scratch(TMP, "64Mi"));
-    cluster.security().ifPresent(security -> volumes.add(certificate(security)));
+    volumes.add(
+        states.size() == 1 ? configMapVolume(CONFIG, states.get(0)) : desiredStateVolume(states));
+    volumes.add(configMapVolume(PROGRAM, program));
+    volumes.add(emptyDirVolume(TMP, "64Mi"));
+    cluster.security().ifPresent(security -> volumes.add(tlsSecretVolume(security)));
     if (cluster.hasPasswords()) {
-      volumes.add(passwords(cluster));
+      volumes.add(userPasswordsVolume(cluster));
     }
     return volumes;
   }
 
   /** Returns a projected volume that combines the parts of the desired state. */
-  private static Volume state(List<String> parts) {
+  private static Volume desiredStateVolume(List<String> parts) {
     List<Map<String, Object>> sources = new ArrayList<>();
     for (String part : parts) {
       Map<String, Object> source = Json.object("name", part);
@@ -133,19 +135,19 @@ public final class Volumes {
       }
       sources.add(Map.of("configMap", source));
     }
-    return volume(CONFIG, "projected", Map.of("sources", sources));
+    return createVolume(CONFIG, "projected", Map.of("sources", sources));
   }
 
-  static List<VolumeMount> mountsOfProvision(Cluster cluster) {
+  static List<VolumeMount> provisionerMounts(Cluster cluster) {
     List<VolumeMount> mounts = new ArrayList<>();
-    mounts.add(readOnly(CONFIG, MountPaths.CONFIG));
-    mounts.add(readOnly(PROGRAM, MountPaths.PROGRAM));
-    mounts.add(mount(TMP, MountPaths.TMP));
+    mounts.add(readOnlyMount(CONFIG, MountPaths.CONFIG));
+    mounts.add(readOnlyMount(PROGRAM, MountPaths.PROGRAM));
+    mounts.add(createMount(TMP, MountPaths.TMP));
     if (cluster.security().isPresent()) {
-      mounts.add(readOnly(TLS, SecurityOptions.TLS_PATH));
+      mounts.add(readOnlyMount(TLS, SecurityOptions.TLS_PATH));
     }
     if (cluster.hasPasswords()) {
-      mounts.add(readOnly(PASSWORDS, MountPaths.PASSWORDS));
+      mounts.add(readOnlyMount(PASSWORDS, MountPaths.PASSWORDS));
     }
     return mounts;
   }
@@ -154,7 +156,7 @@ public final class Volumes {
    * Returns the exporter's TLS volume: the CA certificate and, for mutual TLS, its client
    * certificate.
    */
-  static List<Volume> ofExporter(Cluster cluster) {
+  static List<Volume> exporterVolumes(Cluster cluster) {
     if (cluster.security().isEmpty()) {
       return List.of();
     }
@@ -165,21 +167,21 @@ public final class Volumes {
       items.add(Map.of("key", key, "path", key));
     }
     String secret = isKnown ? User.secretName(cluster.name(), Metrics.USER) : security.secretName();
-    return List.of(volume(TLS, "secret", Map.of("secretName", secret, "items", items)));
+    return List.of(createVolume(TLS, "secret", Map.of("secretName", secret, "items", items)));
   }
 
   static List<VolumeMount> mountsOfExporter(Cluster cluster) {
     return cluster.security().isEmpty()
         ? List.of()
-        : List.of(readOnly(TLS, SecurityOptions.TLS_PATH));
+        : List.of(readOnlyMount(TLS, SecurityOptions.TLS_PATH));
   }
 
-  static Volume certificate(Security security) {
-    return volume(TLS, "secret", Map.of("secretName", security.secretName()));
+  static Volume tlsSecretVolume(Security security) {
+    return createVolume(TLS, "secret", Map.of("secretName", security.secretName()));
   }
 
   /** Returns a projected volume with one password file per user. */
-  private static Volume passwords(Cluster cluster) {
+  private static Volume userPasswordsVolume(Cluster cluster) {
     List<Map<String, Object>> sources = new ArrayList<>();
     for (User user : cluster.security().orElseThrow().presentUsers()) {
       Map<String, Object> item = Map.of("key", "password", "path", user.name());
@@ -187,24 +189,24 @@ public final class Volumes {
           "secret",
           Map.of("name", User.secretName(cluster.name(), user.name()), "items", List.of(item))));
     }
-    return volume(PASSWORDS, "projected", Map.of("sources", sources));
+    return createVolume(PASSWORDS, "projected", Map.of("sources", sources));
   }
 
   /** Creates a volume with an untyped source, to avoid loading the source's model class. */
-  static Volume volume(String name, String kind, Map<String, Object> source) {
+  static Volume createVolume(String name, String kind, Map<String, Object> source) {
     Volume volume = new Volume();
     volume.setName(name);
     volume.setAdditionalProperty(kind, source);
     return volume;
   }
 
-  static VolumeMount readOnly(String name, String path) {
-    VolumeMount mount = mount(name, path);
+  static VolumeMount readOnlyMount(String name, String path) {
+    VolumeMount mount = createMount(name, path);
     mount.setReadOnly(true);
     return mount;
   }
 
-  public static Volume configMap(String name, String map) {
+  public static Volume configMapVolume(String name, String map) {
     ConfigMapVolumeSource source = new ConfigMapVolumeSource();
     source.setName(map);
     Volume volume = new Volume();
@@ -217,10 +219,10 @@ public final class Volumes {
    * Returns the PVC templates with all API server defaults filled in, so that GitOps tools show no
    * drift.
    */
-  static List<PersistentVolumeClaim> claims(Cluster cluster, Pool pool) {
+  static List<PersistentVolumeClaim> renderPvcTemplates(Cluster cluster, Pool pool) {
     List<PersistentVolumeClaim> claims = new ArrayList<>();
     for (String name : pool.storage().claimNames()) {
-      PersistentVolumeClaim claim = claim(name, pool.storage());
+      PersistentVolumeClaim claim = renderPvcTemplate(name, pool.storage());
 
       // Include the default status, because kubectl apply compares the list as a whole.
       PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatus();
@@ -231,7 +233,7 @@ public final class Volumes {
     return claims;
   }
 
-  private static PersistentVolumeClaim claim(String name, Storage storage) {
+  private static PersistentVolumeClaim renderPvcTemplate(String name, Storage storage) {
     VolumeResourceRequirements resources = new VolumeResourceRequirements();
     resources.setRequests(Map.of("storage", new Quantity(storage.size())));
     PersistentVolumeClaimSpec spec = new PersistentVolumeClaimSpec();
@@ -247,7 +249,7 @@ public final class Volumes {
     return claim;
   }
 
-  static Volume scratch(String name, String limit) {
+  static Volume emptyDirVolume(String name, String limit) {
     EmptyDirVolumeSource source = new EmptyDirVolumeSource();
     source.setSizeLimit(new Quantity(limit));
     Volume volume = new Volume();
@@ -256,7 +258,7 @@ public final class Volumes {
     return volume;
   }
 
-  static VolumeMount mount(String name, String path) {
+  static VolumeMount createMount(String name, String path) {
     VolumeMount mount = new VolumeMount();
     mount.setName(name);
     mount.setMountPath(path);

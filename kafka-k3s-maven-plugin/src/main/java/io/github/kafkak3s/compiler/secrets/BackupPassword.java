@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record BackupPassword(Cluster cluster, Path directory) {
   public String secretName() {
-    return BackupSpec.passwordSecret(cluster.name());
+    return BackupSpec.passwordSecretName(cluster.name());
   }
 
   public String fileName() {
@@ -35,6 +35,6 @@ public record BackupPassword(Cluster cluster, Path directory) {
     Map<String, String> data = Map.of("RESTIC_PASSWORD", Passwords.random());
     String secret = SecretManifest.write(
         cluster.namespace(), secretName(), cluster.name(), Optional.of("Opaque"), data);
-    PrivateDirectory.at(directory).create(fileName(), secret + "immutable: true\n");
+    PrivateDirectory.openOrCreate(directory).create(fileName(), secret + "immutable: true\n");
   }
 }

@@ -63,7 +63,7 @@ final class ClusterSecrets {
   }
 
   /** Returns the kubectl command that exports these Secrets from the running cluster. */
-  String kubectlGet() {
+  String fetchSecretsCommand() {
     Set<String> names = new LinkedHashSet<>();
     if (needsOwnCa()) {
       names.add(caSecretName());
@@ -71,20 +71,20 @@ final class ClusterSecrets {
     // Every TLS cluster has the brokers' certificate Secret, so an empty kubectl result means that
     // the kubectl context is wrong.
     names.add(nodeSecretName());
-    names.addAll(names());
+    names.addAll(secretNamesExceptCa());
     return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
         .formatted(cluster.namespace(), String.join(" ", names));
   }
 
   /** Returns the kubectl command that prints the CA certificate of the running cluster. */
-  String kubectlGetCa() {
+  String fetchCaCommand() {
     return "kubectl -n %s get secret %s -o 'go-template={{index .data \"%s\" | base64decode}}'"
         .formatted(cluster.namespace(), nodeSecretName(), CA);
   }
 
   /** Returns the manifest of the CA Secret. */
-  String manifest(Authority authority) throws GeneralSecurityException {
-    return secret(caSecretName(), TLS, pair(authority.identity()));
+  String generateManifest(Authority authority) throws GeneralSecurityException {
+    return renderSecret(caSecretName(), TLS, certificateAndKeyEntries(authority.identity()));
   }
 
   /**
@@ -92,7 +92,7 @@ final class ClusterSecrets {
    *
    * @param text a generated manifest or kubectl output
    */
-  Authority authority(String text) throws GeneralSecurityException {
+  Authority parseCaSecret(String text) throws GeneralSecurityException {
     Optional<String> certificate = SecretManifest.read(text, CERTIFICATE);
     Optional<String> key = SecretManifest.read(text, KEY);
     if (certificate.isEmpty() || key.isEmpty()) {
@@ -103,15 +103,15 @@ final class ClusterSecrets {
   }
 
   /** Returns the names of all Secrets except the CA, in display order. */
-  List<String> names() {
+  List<String> secretNamesExceptCa() {
     List<String> names = new ArrayList<>();
     if (needsOwnCa()) {
       names.add(security.secretName());
     }
     if (security.authentication() == Authentication.NONE) {
-      names.add(clientName());
+      names.add(clientSecretName());
     }
-    if (!UserCertificates.areIssued(security)) {
+    if (!UserCertificates.areIssuedByCertManager(security)) {
       security
           .presentUsers()
           .forEach(user -> names.add(User.secretName(cluster.name(), user.name())));
@@ -126,7 +126,7 @@ final class ClusterSecrets {
   }
 
   /** Returns the namespace that needs a copy of each user Secret, by Secret name. */
-  Map<String, String> copies() {
+  Map<String, String> copyNamespacesBySecret() {
     Map<String, String> copies = new LinkedHashMap<>();
     for (User user : security.presentUsers()) {
       user.namespace()
@@ -138,32 +138,33 @@ final class ClusterSecrets {
   }
 
   /** Returns the name of the Secret for unauthenticated clients. */
-  String clientName() {
+  String clientSecretName() {
     return cluster.name() + "-client";
   }
 
   /**
    * Generates a Secret manifest.
    *
-   * @param name a name from {@link #names}
+   * @param name a name from {@link #secretNamesExceptCa}
    * @param authority the CA that signs its certificates; empty if cert-manager does
    * @param issuerCa the CA certificates of cert-manager's issuer as PEM, if they are known
    * @param ownPassword the user's password; empty to generate a random password
    * @return the manifest
    */
-  String manifest(
+  String generateManifest(
       String name,
       Optional<Authority> authority,
       Optional<String> issuerCa,
       Optional<String> ownPassword)
       throws GeneralSecurityException {
     if (name.equals(security.secretName())) {
-      return nodes(authority.orElseThrow());
+      return generateNodeSecret(authority.orElseThrow());
     }
     Map<String, String> data = new LinkedHashMap<>();
     Map<String, String> client = connectionOptions();
-    Optional<String> trusted =
-        authority.isPresent() ? Optional.of(Identity.pem(authority.get().certificate())) : issuerCa;
+    Optional<String> trusted = authority.isPresent()
+        ? Optional.of(Identity.toPem(authority.get().certificate()))
+        : issuerCa;
     if (trusted.isPresent()) {
       data.put(CA, trusted.get());
       client.put("ssl.truststore.certificates", trusted.get());
@@ -171,14 +172,14 @@ final class ClusterSecrets {
       client.put("ssl.truststore.location", MOUNTED_CA);
     }
     String type = "Opaque";
-    if (!name.equals(clientName())) {
+    if (!name.equals(clientSecretName())) {
       String user = security.presentUsers().stream()
           .map(User::name)
           .filter(each -> User.secretName(cluster.name(), each).equals(name))
           .findFirst()
           .orElseThrow();
       if (security.authentication() == Authentication.OAUTH) {
-        client.putAll(security.oauth().orElseThrow().client(user));
+        client.putAll(security.oauth().orElseThrow().clientProperties(user));
       } else if (security.authentication() == Authentication.SCRAM_SHA_512) {
         addTokenClient(user, client, data);
         type = "kubernetes.io/basic-auth";
@@ -188,9 +189,9 @@ final class ClusterSecrets {
         setCertificate(user, authority.orElseThrow(), data, client);
       }
     }
-    data.putAll(new ClientOptions(client).files(""));
+    data.putAll(new ClientOptions(client).renderClientFiles(""));
     data.putAll(externalFiles(client));
-    return secret(name, type, data);
+    return renderSecret(name, type, data);
   }
 
   /** Returns the properties that every client has, in a map that the caller may modify. */
@@ -226,7 +227,7 @@ final class ClusterSecrets {
           // This listener's certificate is signed by a CA in the client's default truststore.
           options.keySet().removeIf(option -> option.startsWith("ssl.truststore."));
         }
-        data.putAll(new ClientOptions(options).files(listener.portName()));
+        data.putAll(new ClientOptions(options).renderClientFiles(listener.portName()));
       }
     }
     return data;
@@ -240,17 +241,17 @@ final class ClusterSecrets {
         .ifPresent(listener -> {
           Map<String, String> options = new LinkedHashMap<>(client);
           options.put("bootstrap.servers", bootstrapAddress(listener));
-          options.putAll(security.oauth().orElseThrow().client(user));
-          data.putAll(new ClientOptions(options).files("oauth"));
+          options.putAll(security.oauth().orElseThrow().clientProperties(user));
+          data.putAll(new ClientOptions(options).renderClientFiles("oauth"));
         });
   }
 
-  private String nodes(Authority authority) throws GeneralSecurityException {
-    Identity identity =
-        authority.issue(subject(cluster.name()), cluster.hostNames(), cluster.addresses());
-    Map<String, String> data = pair(identity);
-    data.put(CA, Identity.pem(authority.certificate()));
-    return secret(security.secretName(), TLS, data);
+  private String generateNodeSecret(Authority authority) throws GeneralSecurityException {
+    Identity identity = authority.issue(
+        toX500Subject(cluster.name()), cluster.hostNames(), cluster.certificateIpAddresses());
+    Map<String, String> data = certificateAndKeyEntries(identity);
+    data.put(CA, Identity.toPem(authority.certificate()));
+    return renderSecret(security.secretName(), TLS, data);
   }
 
   private static void setPassword(
@@ -267,23 +268,24 @@ final class ClusterSecrets {
   private static void setCertificate(
       String user, Authority authority, Map<String, String> data, Map<String, String> client)
       throws GeneralSecurityException {
-    Identity identity = authority.issue(subject(user), List.of(), List.of());
-    data.putAll(pair(identity));
-    client.putAll(identity.options());
+    Identity identity = authority.issue(toX500Subject(user), List.of(), List.of());
+    data.putAll(certificateAndKeyEntries(identity));
+    client.putAll(identity.keystoreProperties());
   }
 
-  private static Map<String, String> pair(Identity identity) throws GeneralSecurityException {
+  private static Map<String, String> certificateAndKeyEntries(Identity identity)
+      throws GeneralSecurityException {
     Map<String, String> data = new LinkedHashMap<>();
     data.put(CERTIFICATE, identity.chainPem());
     data.put(KEY, identity.keyPem(Optional.empty()));
     return data;
   }
 
-  private static X500Principal subject(String name) {
+  private static X500Principal toX500Subject(String name) {
     return new X500Principal("CN=" + name);
   }
 
-  private String secret(String name, String type, Map<String, String> data) {
+  private String renderSecret(String name, String type, Map<String, String> data) {
     return SecretManifest.write(cluster.namespace(), name, cluster.name(), Optional.of(type), data);
   }
 }

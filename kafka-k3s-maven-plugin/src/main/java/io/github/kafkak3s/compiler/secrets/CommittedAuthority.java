@@ -36,7 +36,9 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
     Path file = output.resolve(bundle.directory()).resolve(cluster.name() + "-ca.crt");
     return new CommittedAuthority(
         file,
-        Files.exists(file) || hasFormedWithTls(cluster.spec()) || isEncrypted(cluster, bundle),
+        Files.exists(file)
+            || hasFormedWithTls(cluster.spec())
+            || hasEncryptedTlsSecret(cluster, bundle),
         false);
   }
 
@@ -52,7 +54,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
             .isPresent();
   }
 
-  private static boolean isEncrypted(Cluster cluster, Bundle bundle) {
+  private static boolean hasEncryptedTlsSecret(Cluster cluster, Bundle bundle) {
     ClusterSecrets secrets = new ClusterSecrets(cluster);
     Set<String> names = Set.of(secrets.caSecretName(), secrets.nodeSecretName());
     return secrets.needsOwnCa()
@@ -65,14 +67,14 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
    * Returns a copy of this state in which the cluster has no Secrets yet, regardless of the
    * committed files.
    */
-  public CommittedAuthority ofNewSecrets() {
+  public CommittedAuthority assumingNoSecretsExist() {
     return new CommittedAuthority(file, false, true);
   }
 
   /** Writes the certificate of a new CA. */
   void write(X509Certificate certificate) throws IOException, GeneralSecurityException {
     Files.createDirectories(file.getParent());
-    Files.writeString(file, Identity.pem(certificate));
+    Files.writeString(file, Identity.toPem(certificate));
   }
 
   /**
@@ -86,7 +88,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
       write(certificate);
       return true;
     }
-    if (!isAmong(certificate, Identity.certificates(Files.readString(file)))) {
+    if (!isKeyInCaList(certificate, Identity.parseCertificates(Files.readString(file)))) {
       throw new GeneralSecurityException(
           "its certificate authority differs from " + file.getFileName()
               + " beside the manifests (delete that file if the cluster has a new one)");
@@ -98,7 +100,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
    * Returns whether the list contains the CA. Public keys are compared, so renewed certificates
    * match.
    */
-  static boolean isAmong(X509Certificate certificate, List<X509Certificate> authorities) {
+  static boolean isKeyInCaList(X509Certificate certificate, List<X509Certificate> authorities) {
     return authorities.stream()
         .anyMatch(each -> each.getPublicKey().equals(certificate.getPublicKey()));
   }

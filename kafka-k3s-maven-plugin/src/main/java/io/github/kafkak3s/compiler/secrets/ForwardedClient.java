@@ -44,19 +44,19 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
       Cluster cluster, Optional<String> user, String servers, Secrets secrets) throws IOException {
     Map<String, String> client = new LinkedHashMap<>(Map.of("bootstrap.servers", servers));
     Map<String, String> tls = new TreeMap<>();
-    Listener listener = listener(cluster);
+    Listener listener = clientListenerOf(cluster);
     if (listener.isEncrypted()) {
       String name = user.map(each -> User.secretName(cluster.name(), each))
-          .orElse(new ClusterSecrets(cluster).clientName());
+          .orElse(new ClusterSecrets(cluster).clientSecretName());
       String secret = secrets.read(name);
-      Properties options = SecretManifest.client(secret);
+      Properties options = SecretManifest.readClientProperties(secret);
       for (String option : new TreeSet<>(options.stringPropertyNames())) {
         // putIfAbsent keeps the forwarded ports in bootstrap.servers.
         (option.startsWith("ssl.") ? tls : client).putIfAbsent(option, options.getProperty(option));
       }
-      trust(tls, secret, cluster.security().orElseThrow(), secrets);
+      addTrustedCa(tls, secret, cluster.security().orElseThrow(), secrets);
       if (listener.requiresCertificate()) {
-        authenticate(tls, name, secret);
+        addClientCertificate(tls, name, secret);
       }
     }
     client.put(
@@ -66,15 +66,15 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
   }
 
   /** Returns the listener that the client connects to. */
-  public static Listener listener(Cluster cluster) {
+  public static Listener clientListenerOf(Cluster cluster) {
     return cluster.mostSecureListener(Listener.Purpose.CLIENTS);
   }
 
   /** Writes the client files with owner-only permissions. */
   public void write(Path directory) throws IOException {
-    PrivateDirectory files = PrivateDirectory.at(directory);
-    Map<String, String> texts = new LinkedHashMap<>(client.files(""));
-    texts.put(TLS, new ClientOptions(tls).properties());
+    PrivateDirectory files = PrivateDirectory.openOrCreate(directory);
+    Map<String, String> texts = new LinkedHashMap<>(client.renderClientFiles(""));
+    texts.put(TLS, new ClientOptions(tls).toJavaProperties());
     for (Map.Entry<String, String> file : texts.entrySet()) {
       Files.deleteIfExists(files.file(file.getKey()));
       files.create(file.getKey(), file.getValue());
@@ -85,7 +85,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
    * Adds the CA if the client properties only refer to a mounted file, as with cert-manager. Falls
    * back to the CA in the brokers' Secret.
    */
-  private static void trust(
+  private static void addTrustedCa(
       Map<String, String> tls, String secret, Security security, Secrets secrets)
       throws IOException {
     if (!tls.containsKey("ssl.truststore.certificates")) {
@@ -102,7 +102,7 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
   }
 
   /** Adds the client certificate that cert-manager wrote, which the client properties lack. */
-  private static void authenticate(Map<String, String> tls, String name, String secret)
+  private static void addClientCertificate(Map<String, String> tls, String name, String secret)
       throws IOException {
     if (tls.containsKey("ssl.keystore.key")) {
       return;

@@ -24,7 +24,7 @@ record IssuerAuthority(PrivateDirectory directory) {
       return Optional.empty();
     }
     // Re-encode the certificates to drop any other content of the file, such as a private key.
-    Optional<String> pem = normalized(Files.readString(file, StandardCharsets.ISO_8859_1));
+    Optional<String> pem = normalizePem(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (pem.isEmpty()) {
       throw new IOException(ClusterSecrets.CA + " does not contain PEM certificates. Delete it, and"
           + " fetch it again when cert-manager has issued the broker certificate");
@@ -39,18 +39,18 @@ record IssuerAuthority(PrivateDirectory directory) {
    */
   void importFrom(String secret) throws IOException {
     Optional<String> fetched =
-        SecretManifest.read(secret, ClusterSecrets.CA).flatMap(IssuerAuthority::normalized);
+        SecretManifest.read(secret, ClusterSecrets.CA).flatMap(IssuerAuthority::normalizePem);
     if (fetched.isPresent() && !read().orElse("").contains(fetched.get())) {
       directory.replace(ClusterSecrets.CA, fetched.get());
     }
   }
 
-  private static Optional<String> normalized(String text) {
+  private static Optional<String> normalizePem(String text) {
     try {
-      List<X509Certificate> certificates = Identity.certificates(text);
+      List<X509Certificate> certificates = Identity.parseCertificates(text);
       StringBuilder pem = new StringBuilder();
       for (X509Certificate certificate : certificates) {
-        pem.append(Identity.pem(certificate));
+        pem.append(Identity.toPem(certificate));
       }
       return certificates.isEmpty() ? Optional.empty() : Optional.of(pem.toString());
     } catch (GeneralSecurityException e) {

@@ -66,7 +66,8 @@ public final class SecretDirectory {
 
   /** Returns whether the directory has none of the cluster's Secrets. */
   public boolean isEmpty() {
-    return !exists(secrets.caSecretName()) && secrets.names().stream().noneMatch(this::exists);
+    return !exists(secrets.caSecretName())
+        && secrets.secretNamesExceptCa().stream().noneMatch(this::exists);
   }
 
   /**
@@ -79,12 +80,12 @@ public final class SecretDirectory {
 
   /** Returns the other namespaces that get a copy of a user's Secret. */
   public List<String> otherNamespaces() {
-    return secrets.copies().values().stream().distinct().toList();
+    return secrets.copyNamespacesBySecret().values().stream().distinct().toList();
   }
 
   /** Creates the directory if needed, with owner-only permissions and ignored by Git. */
   public void create() throws IOException {
-    PrivateDirectory.at(path);
+    PrivateDirectory.openOrCreate(path);
   }
 
   /**
@@ -93,7 +94,7 @@ public final class SecretDirectory {
    * @param shown the directory path, quoted for a shell
    */
   public String fetchCommand(String shown) {
-    return secrets.kubectlGet() + " > " + shown + "/" + FETCHED;
+    return secrets.fetchSecretsCommand() + " > " + shown + "/" + FETCHED;
   }
 
   /**
@@ -103,7 +104,7 @@ public final class SecretDirectory {
    * @param shown the directory path, quoted for a shell
    */
   public String fetchCaCommand(String shown) {
-    return secrets.kubectlGetCa() + " > " + shown + "/" + ClusterSecrets.CA;
+    return secrets.fetchCaCommand() + " > " + shown + "/" + ClusterSecrets.CA;
   }
 
   /**
@@ -113,15 +114,15 @@ public final class SecretDirectory {
    * @throws GeneralSecurityException if the cluster's existing Secrets have not been fetched, or
    *     the CA cannot sign
    */
-  public Result complete() throws IOException, GeneralSecurityException {
+  public Result generateMissingSecrets() throws IOException, GeneralSecurityException {
     Set<String> names = new HashSet<>(Set.of(secrets.caSecretName()));
-    for (String name : secrets.names()) {
+    for (String name : secrets.secretNamesExceptCa()) {
       if (!names.add(name)) {
         throw new GeneralSecurityException("the Secret " + name
             + " in tls.secret has the same name as the CA Secret or a user's Secret");
       }
     }
-    PrivateDirectory directory = PrivateDirectory.at(path);
+    PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
     if (mustFetchFirst()) {
       throw new GeneralSecurityException(
           secrets.needsOwnCa()
@@ -133,8 +134,8 @@ public final class SecretDirectory {
         secrets.needsOwnCa() ? Optional.empty() : new IssuerAuthority(directory).read();
     List<String> missing = new ArrayList<>();
     List<String> kept = new ArrayList<>();
-    for (String name : secrets.names()) {
-      (exists(name) && !lacks(name, issuerCa) ? kept : missing).add(name);
+    for (String name : secrets.secretNamesExceptCa()) {
+      (exists(name) && !needsIssuerCaUpdate(name, issuerCa) ? kept : missing).add(name);
     }
     Optional<String> newAuthority = Optional.empty();
     Optional<Authority> authority = Optional.empty();
@@ -142,7 +143,7 @@ public final class SecretDirectory {
     if (secrets.needsOwnCa()) {
       String name = secrets.caSecretName();
       if (exists(name)) {
-        authority = missing.isEmpty() ? findAuthority(name) : Optional.of(authority(name));
+        authority = missing.isEmpty() ? findAuthority(name) : Optional.of(readCa(name));
         isCommittable =
             authority.isPresent() && committed.verifyOrWrite(authority.get().certificate());
       } else if (!missing.isEmpty()) {
@@ -151,8 +152,8 @@ public final class SecretDirectory {
           throw new GeneralSecurityException(
               name + SUFFIX + " is missing: it holds the CA that signed the other Secrets");
         }
-        Authority made = Authority.lasting(secrets.cluster());
-        directory.create(name + SUFFIX, secrets.manifest(made));
+        Authority made = Authority.createForCluster(secrets.cluster());
+        directory.create(name + SUFFIX, secrets.generateManifest(made));
         committed.write(made.certificate());
         newAuthority = Optional.of(name);
         authority = Optional.of(made);
@@ -160,15 +161,17 @@ public final class SecretDirectory {
       }
     }
     for (String name : missing) {
-      if (Files.exists(file(name))) {
+      if (Files.exists(secretFileOf(name))) {
         directory.replace(
-            name + SUFFIX, secrets.manifest(name, authority, issuerCa, password(text(name))));
+            name + SUFFIX,
+            secrets.generateManifest(
+                name, authority, issuerCa, parsePassword(readSecretFile(name))));
       } else {
         directory.create(
-            name + SUFFIX, secrets.manifest(name, authority, issuerCa, Optional.empty()));
+            name + SUFFIX, secrets.generateManifest(name, authority, issuerCa, Optional.empty()));
       }
     }
-    copy(directory, missing);
+    writeNamespaceCopies(directory, missing);
     return new Result(
         missing,
         kept,
@@ -176,20 +179,22 @@ public final class SecretDirectory {
         isCommittable,
         untrusted(kept, authority),
         inconsistent(kept),
-        !secrets.needsOwnCa() && issuerCa.isEmpty() && !secrets.names().isEmpty());
+        !secrets.needsOwnCa()
+            && issuerCa.isEmpty()
+            && !secrets.secretNamesExceptCa().isEmpty());
   }
 
   /**
    * Returns whether a Secret must be rewritten to get the issuer's CA. A Secret that is encrypted,
    * or whose password would be lost, is never rewritten.
    */
-  private boolean lacks(String name, Optional<String> issuerCa) throws IOException {
+  private boolean needsIssuerCaUpdate(String name, Optional<String> issuerCa) throws IOException {
     if (issuerCa.isEmpty()) {
       return false;
     }
-    String text = text(name);
-    return SecretManifest.client(text).containsKey("bootstrap.servers")
-        && (!secrets.hasPassword(name) || password(text).isPresent())
+    String text = readSecretFile(name);
+    return SecretManifest.readClientProperties(text).containsKey("bootstrap.servers")
+        && (!secrets.hasPassword(name) || parsePassword(text).isPresent())
         && !SecretManifest.read(text, ClusterSecrets.CA).equals(issuerCa);
   }
 
@@ -197,14 +202,16 @@ public final class SecretDirectory {
    * Writes Secret copies for other namespaces. The file names cannot collide, because Secret names
    * have no underscore.
    */
-  private void copy(PrivateDirectory directory, List<String> written) throws IOException {
-    for (Map.Entry<String, String> each : secrets.copies().entrySet()) {
+  private void writeNamespaceCopies(PrivateDirectory directory, List<String> written)
+      throws IOException {
+    for (Map.Entry<String, String> each : secrets.copyNamespacesBySecret().entrySet()) {
       String original = each.getKey();
       String name = each.getValue() + "_" + original;
-      Optional<String> copy = Files.exists(file(original))
-          ? SecretManifest.copyToNamespace(each.getValue(), text(original))
+      Optional<String> copy = Files.exists(secretFileOf(original))
+          ? SecretManifest.copyToNamespace(each.getValue(), readSecretFile(original))
           : Optional.empty();
-      if (copy.isPresent() && !(Files.exists(file(name)) && text(name).equals(copy.get()))) {
+      if (copy.isPresent()
+          && !(Files.exists(secretFileOf(name)) && readSecretFile(name).equals(copy.get()))) {
         directory.replace(name + SUFFIX, copy.get());
         written.add(name);
       }
@@ -223,7 +230,7 @@ public final class SecretDirectory {
       throw new GeneralSecurityException(
           FETCHED + " has no Secret: kubectl failed, or its context is another cluster");
     }
-    List<String> names = new ArrayList<>(secrets.names());
+    List<String> names = new ArrayList<>(secrets.secretNamesExceptCa());
     if (secrets.needsOwnCa()) {
       names.add(0, secrets.caSecretName());
       requireSameAuthority(found.getOrDefault(secrets.caSecretName(), ""));
@@ -231,7 +238,7 @@ public final class SecretDirectory {
       new IssuerAuthority(directory).importFrom(found.getOrDefault(secrets.nodeSecretName(), ""));
     }
     for (String name : names) {
-      if (found.containsKey(name) && !Files.exists(file(name))) {
+      if (found.containsKey(name) && !Files.exists(secretFileOf(name))) {
         directory.create(name + SUFFIX, found.get(name));
       }
     }
@@ -243,18 +250,19 @@ public final class SecretDirectory {
     Optional<String> certificate = SecretManifest.read(fetched, ClusterSecrets.CERTIFICATE);
     if (certificate.isPresent()
         && exists(name)
-        && !certificate.equals(SecretManifest.read(text(name), ClusterSecrets.CERTIFICATE))) {
+        && !certificate.equals(
+            SecretManifest.read(readSecretFile(name), ClusterSecrets.CERTIFICATE))) {
       throw new GeneralSecurityException(
           name + SUFFIX + " holds a different certificate authority than the cluster uses");
     }
   }
 
-  private Path file(String name) {
+  private Path secretFileOf(String name) {
     return path.resolve(name + SUFFIX);
   }
 
-  private String text(String name) throws IOException {
-    return Files.readString(file(name));
+  private String readSecretFile(String name) throws IOException {
+    return Files.readString(secretFileOf(name));
   }
 
   /**
@@ -262,18 +270,18 @@ public final class SecretDirectory {
    * contains only a password.
    */
   private boolean exists(String name) {
-    return Files.exists(file(name)) && ownPassword(name).isEmpty();
+    return Files.exists(secretFileOf(name)) && readUserProvidedPassword(name).isEmpty();
   }
 
   /** Returns the password of a hand-written Secret that contains only credentials. */
-  private Optional<String> ownPassword(String name) {
-    if (!secrets.hasPassword(name) || !Files.exists(file(name))) {
+  private Optional<String> readUserProvidedPassword(String name) {
+    if (!secrets.hasPassword(name) || !Files.exists(secretFileOf(name))) {
       return Optional.empty();
     }
     try {
-      String text = text(name);
-      return Set.of("username", "password").containsAll(SecretManifest.keys(text))
-          ? password(text)
+      String text = readSecretFile(name);
+      return Set.of("username", "password").containsAll(SecretManifest.readKeys(text))
+          ? parsePassword(text)
           : Optional.empty();
     } catch (IOException e) {
       // Leave an unreadable file unchanged.
@@ -282,7 +290,7 @@ public final class SecretDirectory {
   }
 
   /** Returns the Secret's password, or empty if it is encrypted. */
-  private static Optional<String> password(String text) {
+  private static Optional<String> parsePassword(String text) {
     return SecretManifest.read(text, "password").filter(each -> !each.startsWith("ENC["));
   }
 
@@ -291,9 +299,9 @@ public final class SecretDirectory {
     List<String> inconsistent = new ArrayList<>();
     for (String name : names) {
       if (secrets.hasPassword(name)) {
-        String text = text(name);
-        Optional<String> password = password(text);
-        Properties client = SecretManifest.client(text);
+        String text = readSecretFile(name);
+        Optional<String> password = parsePassword(text);
+        Properties client = SecretManifest.readClientProperties(text);
         Optional<String> ofClient = JaasText.option(client.getProperty("sasl.jaas.config", ""))
             .flatMap(jaas -> jaas.sections().stream().findFirst())
             .flatMap(section -> section.modules().stream().findFirst())
@@ -306,9 +314,9 @@ public final class SecretDirectory {
     return inconsistent;
   }
 
-  private Authority authority(String name) throws IOException, GeneralSecurityException {
+  private Authority readCa(String name) throws IOException, GeneralSecurityException {
     try {
-      return secrets.authority(text(name));
+      return secrets.parseCaSecret(readSecretFile(name));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new GeneralSecurityException(name + SUFFIX + " cannot sign: " + e.getMessage(), e);
     }
@@ -320,7 +328,7 @@ public final class SecretDirectory {
    */
   private Optional<Authority> findAuthority(String name) throws IOException {
     try {
-      return Optional.of(authority(name));
+      return Optional.of(readCa(name));
     } catch (GeneralSecurityException e) {
       return Optional.empty();
     }
@@ -332,12 +340,12 @@ public final class SecretDirectory {
     List<String> untrusted = new ArrayList<>();
     for (String name : authority.isEmpty() ? List.<String>of() : names) {
       // Skip encrypted Secrets, whose CA is unreadable.
-      Optional<String> trusted = SecretManifest.read(text(name), ClusterSecrets.CA)
+      Optional<String> trusted = SecretManifest.read(readSecretFile(name), ClusterSecrets.CA)
           .filter(text -> text.contains("BEGIN CERTIFICATE"));
       try {
         if (trusted.isPresent()
-            && !CommittedAuthority.isAmong(
-                authority.get().certificate(), Identity.certificates(trusted.get()))) {
+            && !CommittedAuthority.isKeyInCaList(
+                authority.get().certificate(), Identity.parseCertificates(trusted.get()))) {
           untrusted.add(name);
         }
       } catch (GeneralSecurityException e) {

@@ -88,7 +88,7 @@ final class SecretManifest {
   }
 
   /** Returns the keys in a Secret's {@code data} and {@code stringData}. */
-  static Set<String> keys(String text) {
+  static Set<String> readKeys(String text) {
     Set<String> keys = new TreeSet<>();
     YamlNode secret = parse(text);
     for (String field : List.of("data", "stringData")) {
@@ -121,7 +121,7 @@ final class SecretManifest {
   }
 
   /** Returns the Secret's {@code client.properties}; empty if it has none. */
-  static Properties client(String text) throws IOException {
+  static Properties readClientProperties(String text) throws IOException {
     Properties client = new Properties();
     client.load(new StringReader(read(text, "client.properties").orElse("")));
     return client;

@@ -34,19 +34,20 @@ public record UserCertificates(Cluster cluster) {
   private static final String COMBINED = "tls-combined.pem";
 
   /** Returns whether cert-manager issues the certificates of the cluster's users. */
-  public static boolean areIssued(Security security) {
+  public static boolean areIssuedByCertManager(Security security) {
     return security.issuer().isPresent() && security.authentication() == Authentication.MUTUAL_TLS;
   }
 
   /** Writes one file for each user and namespace, and returns the file names. */
   public List<String> write(Path path) throws IOException {
-    PrivateDirectory directory = PrivateDirectory.at(path);
+    PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
     Map<String, String> files = new LinkedHashMap<>();
     for (User user : users()) {
       String name = User.secretName(cluster.name(), user.name()) + ".yaml";
-      files.put(name, manifest(user, cluster.namespace()));
+      files.put(name, renderManifest(user, cluster.namespace()));
       otherNamespace(user)
-          .ifPresent(namespace -> files.put(namespace + "_" + name, manifest(user, namespace)));
+          .ifPresent(
+              namespace -> files.put(namespace + "_" + name, renderManifest(user, namespace)));
     }
     for (Map.Entry<String, String> file : files.entrySet()) {
       directory.replace(file.getKey(), file.getValue());
@@ -75,21 +76,22 @@ public record UserCertificates(Cluster cluster) {
     return user.namespace().filter(namespace -> !namespace.equals(cluster.namespace()));
   }
 
-  private String manifest(User user, String namespace) {
-    Map<String, String> data =
-        new LinkedHashMap<>(new ClientOptions(options(MOUNT_PATH)).files(""));
+  private String renderManifest(User user, String namespace) {
+    Map<String, String> data = new LinkedHashMap<>(
+        new ClientOptions(clientPropertiesFor(MOUNT_PATH)).renderClientFiles(""));
     // Use relative paths for external clients, which keep the certificate files in their working
     // directory.
-    data.putAll(new ClusterSecrets(cluster).externalFiles(options("")));
+    data.putAll(new ClusterSecrets(cluster).externalFiles(clientPropertiesFor("")));
     String name = User.secretName(cluster.name(), user.name());
     // The Secret manifest has no type, so that it can also be applied on top of a Secret that
     // cert-manager has already created.
     return SecretManifest.write(namespace, name, cluster.name(), Optional.empty(), data)
         + "---\n"
-        + YamlWriter.write(CertificateRenderer.ofClient(cluster, user.name(), namespace));
+        + YamlWriter.write(
+            CertificateRenderer.renderClientCertificate(cluster, user.name(), namespace));
   }
 
-  private Map<String, String> options(String directory) {
+  private Map<String, String> clientPropertiesFor(String directory) {
     Map<String, String> options = new ClusterSecrets(cluster).connectionOptions();
     options.put("ssl.truststore.location", directory + ClusterSecrets.CA);
     options.put("ssl.keystore.type", "PEM");

@@ -63,7 +63,7 @@ public final class BackupSpec extends Fields<BackupSpec> {
   }
 
   /** Returns the name of the Secret with the repository password. */
-  public static String passwordSecret(String cluster) {
+  public static String passwordSecretName(String cluster) {
     return cluster + "-backup-password";
   }
 

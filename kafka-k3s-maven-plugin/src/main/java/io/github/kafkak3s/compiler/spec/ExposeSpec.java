@@ -9,7 +9,7 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
 
   public static final Field<ExposeSpec, Type> TYPE = SHAPE.required(
       "type",
-      Types.choice(words()),
+      Types.choice(typesByYamlName()),
       "How clients reach the brokers. `NodePort` opens ports from 30000 upwards on every"
           + " Kubernetes node. `LoadBalancer` opens any ports on every node through K3s ServiceLB"
           + " or, with `target.loadBalancer: other`, gives each broker its own address. `Traefik`"
@@ -41,7 +41,7 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
     TRAEFIK
   }
 
-  private static Map<String, Type> words() {
+  private static Map<String, Type> typesByYamlName() {
     Map<String, Type> words = new LinkedHashMap<>();
     words.put("NodePort", Type.NODE_PORT);
     words.put("LoadBalancer", Type.LOAD_BALANCER);

@@ -94,13 +94,13 @@ final class FieldTypes {
       Optional<Quantity> quantity = Quantity.parse(scalar.text());
       if (quantity.isEmpty() || quantity.get().amount().signum() == 0) {
         return Types.reportInvalid(
-            scalar, description(), bytes(scalar.text()), WRONG_TYPE, findings);
+            scalar, description(), suggestKubernetesNotation(scalar.text()), WRONG_TYPE, findings);
       }
       return quantity;
     }
 
     /** Suggests the Kubernetes notation for a size such as {@code 10 GB}. */
-    private static String bytes(String text) {
+    private static String suggestKubernetesNotation(String text) {
       Matcher matcher = BYTES.matcher(text);
       return matcher.matches()
           ? "write " + matcher.group(1).replace(',', '.')
@@ -119,8 +119,8 @@ final class FieldTypes {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return ValueType.defined(
+    public String describeForReferencePage(Map<String, String> types) {
+      return ValueType.registerNamedType(
           "a quantity", "a Kubernetes resource quantity, such as 500m, 512Mi or 10Gi", types);
     }
   }
@@ -170,11 +170,11 @@ final class FieldTypes {
           findings.add(
               WRONG_TYPE,
               entry.keyPlace(),
-              "\"%s\" is not the name of a Kafka option".formatted(Texts.shown(name)),
+              "\"%s\" is not the name of a Kafka option".formatted(Texts.shortenForDisplay(name)),
               "");
           continue;
         }
-        Optional<String> text = value(entry.value(), findings);
+        Optional<String> text = readPropertyValue(entry.value(), findings);
         if (text.isPresent()) {
           options.put(
               name, new Option(text.get(), entry.keyPlace(), entry.value().place()));
@@ -183,7 +183,7 @@ final class FieldTypes {
       return Optional.of(options);
     }
 
-    private static Optional<String> value(YamlNode node, Findings findings) {
+    private static Optional<String> readPropertyValue(YamlNode node, Findings findings) {
       if (node instanceof YamlScalar scalar && !scalar.isNull()) {
         return Optional.of(scalar.text());
       }

@@ -44,7 +44,9 @@ public abstract class Fields<M> {
     return written.isPresent()
         ? written.get()
         : new Located<>(
-            field.fallback().or(() -> field.type().absent(place())).orElseThrow(), place(), false);
+            field.fallback().or(() -> field.type().valueWhenOmitted(place())).orElseThrow(),
+            place(),
+            false);
   }
 
   /** Returns the value of a required or defaulted field, without its source location. */
@@ -53,12 +55,13 @@ public abstract class Fields<M> {
   }
 
   /** Returns a field's value without its source location, or empty if the field is omitted. */
-  public final <T> Optional<T> given(Field<M, T> field) {
+  public final <T> Optional<T> optionalValue(Field<M, T> field) {
     return find(field).map(Located::value);
   }
 
   /** Returns a field's value, or empty if the field is omitted. */
-  @SuppressWarnings("unchecked") // the cast is safe, because the value was parsed by the field's own type
+  @SuppressWarnings(
+      "unchecked") // the cast is safe, because the value was parsed by the field's own type
   public final <T> Optional<Located<T>> find(Field<M, T> field) {
     return Optional.ofNullable((Located<T>) values.written().get(field));
   }

@@ -77,7 +77,7 @@ public final class KafkaFileReader {
     if (findings.errorCount() > before || hasManifest(file, documents, findings)) {
       return Optional.empty();
     }
-    Optional<YamlNode> root = YamlReader.only(file, documents, findings);
+    Optional<YamlNode> root = YamlReader.requireSingleDocument(file, documents, findings);
     if (root.isEmpty()) {
       return Optional.empty();
     }
@@ -93,10 +93,10 @@ public final class KafkaFileReader {
     YamlMap base = map.with(baseEntries);
     if (environments == null
         || environments.value() instanceof YamlScalar scalar && scalar.isNull()) {
-      cluster("", Place.ofFile(file), base, findings).ifPresent(files::add);
+      parseCluster("", Place.ofFile(file), base, findings).ifPresent(files::add);
     } else if (environments.value() instanceof YamlMap named) {
       for (YamlMap.Entry entry : named.entries()) {
-        environment(base, entry, findings).ifPresent(files::add);
+        parseEnvironment(base, entry, findings).ifPresent(files::add);
       }
       rejectSameClusterId(files, findings);
       if (named.entries().isEmpty()) {
@@ -129,7 +129,7 @@ public final class KafkaFileReader {
           document.at("apiVersion").place(),
           "this is a Kubernetes manifest (%s), not a %s of %s"
               .formatted(
-                  Texts.shown((version + " " + document.textAt("kind")).strip()),
+                  Texts.shortenForDisplay((version + " " + document.textAt("kind")).strip()),
                   KIND,
                   API_VERSION),
           isFirst
@@ -153,7 +153,7 @@ public final class KafkaFileReader {
           UNSUPPORTED_VERSION,
           node.place(),
           "unsupported %s \"%s\"; this plugin reads %s"
-              .formatted(name, Texts.shown(scalar.text()), expected),
+              .formatted(name, Texts.shortenForDisplay(scalar.text()), expected),
           "write " + expected);
       return false;
     }
@@ -163,7 +163,7 @@ public final class KafkaFileReader {
   private static void rejectSameClusterId(List<KafkaFile> files, Findings findings) {
     Map<String, List<KafkaFile>> byId = new LinkedHashMap<>();
     for (KafkaFile file : files) {
-      Optional<String> id = file.spec().given(KafkaSpec.CLUSTER_ID);
+      Optional<String> id = file.spec().optionalValue(KafkaSpec.CLUSTER_ID);
       id.ifPresent(same -> byId.computeIfAbsent(same, any -> new ArrayList<>()).add(file));
     }
     byId.values().stream().filter(same -> same.size() > 1).forEach(same -> {
@@ -173,7 +173,7 @@ public final class KafkaFileReader {
           WRONG_TYPE,
           place,
           "%s have the same clusterId: a broker of one cluster would start on a disk of another"
-              .formatted(EnvironmentAdvice.names(names, names.size())),
+              .formatted(EnvironmentAdvice.joinNames(names, names.size())),
           place.pointer().startsWith("/" + ENVIRONMENTS + "/")
               ? "write another clusterId, or none"
               : "if one of them is already running, move the clusterId there: environments.<name>.spec."
@@ -190,22 +190,24 @@ public final class KafkaFileReader {
     return patch.at("spec", "clusterId") == null
             && spec != null
             && spec.value() instanceof YamlMap fields
-            && !identity(base).equals(identity(merged))
+            && !nameAndNamespaceOf(base).equals(nameAndNamespaceOf(merged))
         ? merged.with(spec.key(), fields.without("clusterId"))
         : merged;
   }
 
-  private static List<String> identity(YamlMap file) {
+  private static List<String> nameAndNamespaceOf(YamlMap file) {
     String name = file.textAt("metadata", "name");
     String namespace = file.textAt("metadata", "namespace");
     return List.of(name, namespace.isEmpty() ? name : namespace);
   }
 
-  private static Optional<KafkaFile> environment(
+  private static Optional<KafkaFile> parseEnvironment(
       YamlMap base, YamlMap.Entry entry, Findings findings) {
     boolean named = FieldTypes.DNS_LABEL.read(entry.key(), findings).isPresent();
     if (entry.value() instanceof YamlScalar scalar && scalar.isNull()) {
-      return named ? cluster(entry.name(), entry.keyPlace(), base, findings) : Optional.empty();
+      return named
+          ? parseCluster(entry.name(), entry.keyPlace(), base, findings)
+          : Optional.empty();
     }
     if (!(entry.value() instanceof YamlMap patch)) {
       return Types.reportWrongType(entry.value(), "a merge patch, a map", findings);
@@ -218,11 +220,11 @@ public final class KafkaFileReader {
         || !named) {
       return Optional.empty();
     }
-    return cluster(entry.name(), entry.keyPlace(), merged, findings);
+    return parseCluster(entry.name(), entry.keyPlace(), merged, findings);
   }
 
   /** Parses one cluster. {@code place} is the location of its environment name. */
-  private static Optional<KafkaFile> cluster(
+  private static Optional<KafkaFile> parseCluster(
       String environment, Place place, YamlMap tree, Findings findings) {
     Optional<Document> document = Document.SHAPE.read(tree, findings);
     if (document.isEmpty()) {

@@ -220,7 +220,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
   }
 
   /** Returns the name of the first pool with the given role. */
-  public Optional<String> firstPool(Role role) {
+  public Optional<String> firstPoolWithRole(Role role) {
     for (Map.Entry<String, Located<PoolSpec>> pool : value(NODE_POOLS).entrySet()) {
       if (Located.values(pool.getValue().value().roles().value()).contains(role)) {
         return Optional.of(pool.getKey());

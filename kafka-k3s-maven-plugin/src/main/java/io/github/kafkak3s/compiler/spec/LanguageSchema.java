@@ -17,12 +17,12 @@ public final class LanguageSchema {
   private LanguageSchema() {}
 
   /** Returns the schema as JSON text with two-space indent and a final newline. */
-  public static String json() {
+  public static String generateJson() {
     Map<String, Object> document = KafkaFileReader.Document.SHAPE.schema(false);
-    Map<String, Object> properties = new LinkedHashMap<>(properties(document));
+    Map<String, Object> properties = new LinkedHashMap<>(propertiesOf(document));
     properties.put("apiVersion", Map.of("const", KafkaFileReader.API_VERSION));
     properties.put("kind", Map.of("const", KafkaFileReader.KIND));
-    Map<String, Object> partial = properties(KafkaFileReader.Document.SHAPE.schema(true));
+    Map<String, Object> partial = propertiesOf(KafkaFileReader.Document.SHAPE.schema(true));
     Map<String, Object> patch = Json.object(
         "type", List.of("object", "null"),
         "additionalProperties", false,
@@ -48,8 +48,9 @@ public final class LanguageSchema {
     return JsonWriter.write(schema);
   }
 
-  @SuppressWarnings("unchecked") // the cast is safe, because "properties" is always a map keyed by field name
-  private static Map<String, Object> properties(Map<String, Object> schema) {
+  @SuppressWarnings(
+      "unchecked") // the cast is safe, because "properties" is always a map keyed by field name
+  private static Map<String, Object> propertiesOf(Map<String, Object> schema) {
     return (Map<String, Object>) schema.get("properties");
   }
 }

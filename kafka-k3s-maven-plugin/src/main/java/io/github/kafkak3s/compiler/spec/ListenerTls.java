@@ -53,8 +53,8 @@ public record ListenerTls(boolean isEncrypted, Optional<Located<String>> secret)
     }
 
     @Override
-    public Map<String, RecordType<?>> shapes() {
-      return Own.SHAPE.shapes();
+    public Map<String, RecordType<?>> nestedSections() {
+      return Own.SHAPE.nestedSections();
     }
   }
 }

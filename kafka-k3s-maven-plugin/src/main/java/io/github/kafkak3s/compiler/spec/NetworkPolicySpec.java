@@ -31,7 +31,7 @@ public final class NetworkPolicySpec extends Fields<NetworkPolicySpec> {
     }
 
     /** Returns the distinct namespaces in a client list; empty if the list is omitted. */
-    public static List<String> namespaces(Optional<List<Located<Client>>> clients) {
+    public static List<String> distinctNamespacesOf(Optional<List<Located<Client>>> clients) {
       return clients.orElse(List.of()).stream()
           .map(client -> client.value().value(NAMESPACE))
           .distinct()

@@ -38,7 +38,7 @@ public record PatchOperation(Place place, Kind kind, String path, String from, O
   }
 
   /** Returns the operation as an RFC 6902 object. */
-  public Map<String, Object> tree() {
+  public Map<String, Object> toTree() {
     return Json.object("op", kind.word(), "path", path, "from", from, "value", value);
   }
 }

@@ -67,24 +67,26 @@ public final class PatchSpec extends Fields<PatchSpec> {
           findings.add(
               UNKNOWN_FIELD,
               entry.keyPlace(),
-              "a patch operation has no field \"%s\"".formatted(Texts.shown(entry.name())),
-              NearestName.hint(entry.name(), FIELDS));
+              "a patch operation has no field \"%s\""
+                  .formatted(Texts.shortenForDisplay(entry.name())),
+              NearestName.didYouMeanHint(entry.name(), FIELDS));
         }
       }
-      String op = text(map, "op", findings);
+      String op = readTextField(map, "op", findings);
       if (op != null && !OPS.contains(op)) {
         findings.add(
             WRONG_TYPE,
             map.get("op").orElse(map).place(),
-            "\"%s\" is not one of %s".formatted(Texts.shown(op), String.join(", ", OPS)),
-            NearestName.hint(op, OPS));
+            "\"%s\" is not one of %s"
+                .formatted(Texts.shortenForDisplay(op), String.join(", ", OPS)),
+            NearestName.didYouMeanHint(op, OPS));
       }
-      String path = pointer(map, "path", findings);
+      String path = readJsonPointer(map, "path", findings);
       boolean moves = "move".equals(op) || "copy".equals(op);
-      String from = moves ? pointer(map, "from", findings) : null;
+      String from = moves ? readJsonPointer(map, "from", findings) : null;
       boolean needsValue = "add".equals(op) || "replace".equals(op) || "test".equals(op);
       if (needsValue && map.get("value").isEmpty()) {
-        missing(map, "value", findings);
+        reportMissingField(map, "value", findings);
       }
       return findings.errorCount() > before
           ? Optional.empty()
@@ -96,33 +98,33 @@ public final class PatchSpec extends Fields<PatchSpec> {
               map.get("value").map(YamlTrees::of).orElse(null)));
     }
 
-    private static String pointer(YamlMap map, String name, Findings findings) {
-      String text = text(map, name, findings);
+    private static String readJsonPointer(YamlMap map, String name, Findings findings) {
+      String text = readTextField(map, name, findings);
       if (text != null && !text.matches(POINTER)) {
         findings.add(
             WRONG_TYPE,
             map.get(name).orElse(map).place(),
-            "\"%s\" is not a JSON pointer".formatted(Texts.shown(text)),
+            "\"%s\" is not a JSON pointer".formatted(Texts.shortenForDisplay(text)),
             "it starts with '/'; inside a name '/' is written ~1 and '~' is written ~0");
         return null;
       }
       return text;
     }
 
-    private static String text(YamlMap map, String name, Findings findings) {
+    private static String readTextField(YamlMap map, String name, Findings findings) {
       YamlNode value = map.get(name).orElse(null);
       if (value instanceof YamlScalar scalar && !scalar.isNull()) {
         return scalar.text();
       }
       if (value == null) {
-        missing(map, name, findings);
+        reportMissingField(map, name, findings);
       } else {
         Types.reportWrongType(value, "text", findings);
       }
       return null;
     }
 
-    private static void missing(YamlMap map, String name, Findings findings) {
+    private static void reportMissingField(YamlMap map, String name, Findings findings) {
       findings.add(
           MISSING_FIELD,
           map.place(),

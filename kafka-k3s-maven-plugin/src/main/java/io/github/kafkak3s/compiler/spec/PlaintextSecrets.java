@@ -90,7 +90,7 @@ public final class PlaintextSecrets {
         PLAIN_SECRET,
         place,
         "\"%s\" is a secret in plain text: everyone with read access to this repository, its history or"
-                .formatted(Texts.shown(name))
+                .formatted(Texts.shortenForDisplay(name))
             + " the ConfigMap can read it",
         "remove it, change it, and refer to a mounted file: ${file:/path/file.properties:key}");
   }

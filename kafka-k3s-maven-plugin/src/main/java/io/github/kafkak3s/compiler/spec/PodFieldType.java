@@ -29,8 +29,8 @@ import java.util.TreeMap;
  */
 record PodFieldType(String name, Optional<ValueType<?>> strict) implements ValueType<Object> {
   /** Returns the Kubernetes schema of a pod spec. */
-  static ApiFields.Type pod() {
-    return ApiFields.known()
+  static ApiFields.Type podSpecSchema() {
+    return ApiFields.instance()
         .kind("apps/v1", "StatefulSet")
         .map(type -> type.field("spec").field("template").field("spec"))
         .orElseThrow();
@@ -40,29 +40,32 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
   public Optional<Object> read(YamlNode node, Findings findings) {
     int before = findings.errorCount();
     strict.ifPresent(type -> type.read(node, findings));
-    Object tree = findings.errorCount() > before ? null : tree(node, pod().field(name), findings);
+    Object tree = findings.errorCount() > before
+        ? null
+        : parseValue(node, podSpecSchema().field(name), findings);
     return findings.errorCount() > before ? Optional.empty() : Optional.ofNullable(tree);
   }
 
-  private static Object tree(YamlNode node, ApiFields.Type type, Findings findings) {
+  private static Object parseValue(YamlNode node, ApiFields.Type type, Findings findings) {
     ApiFields.Shape shape = type.shape();
     if (shape == ApiFields.Shape.ANY) {
       return YamlTrees.of(node);
     }
     boolean isMap = shape == ApiFields.Shape.OBJECT || shape == ApiFields.Shape.MAP;
     if (isMap && node instanceof YamlMap map) {
-      return fields(map, type, findings);
+      return parseFields(map, type, findings);
     }
     boolean isList = shape == ApiFields.Shape.LIST;
     if (isList && node instanceof YamlList list) {
-      return items(list, type, findings);
+      return parseItems(list, type, findings);
     }
     return !isMap && !isList && node instanceof YamlScalar scalar && !scalar.isNull()
-        ? scalar(scalar, shape, findings)
-        : Types.reportWrongType(node, words(shape), findings).orElse(null);
+        ? parseScalar(scalar, shape, findings)
+        : Types.reportWrongType(node, describeShape(shape), findings).orElse(null);
   }
 
-  private static Map<String, Object> fields(YamlMap map, ApiFields.Type type, Findings findings) {
+  private static Map<String, Object> parseFields(
+      YamlMap map, ApiFields.Type type, Findings findings) {
     Map<String, Object> fields = new TreeMap<>();
     for (YamlMap.Entry entry : map.entries()) {
       ApiFields.Type field = type.field(entry.name());
@@ -70,24 +73,24 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
         findings.add(
             UNKNOWN_FIELD,
             entry.keyPlace(),
-            "Kubernetes has no field \"%s\" here".formatted(Texts.shown(entry.name())),
-            NearestName.hint(entry.name(), type.fields().keySet()));
+            "Kubernetes has no field \"%s\" here".formatted(Texts.shortenForDisplay(entry.name())),
+            NearestName.didYouMeanHint(entry.name(), type.fields().keySet()));
       } else if (!(entry.value() instanceof YamlScalar scalar && scalar.isNull())) {
-        fields.put(entry.name(), tree(entry.value(), field, findings));
+        fields.put(entry.name(), parseValue(entry.value(), field, findings));
       }
     }
     return fields;
   }
 
-  private static List<Object> items(YamlList list, ApiFields.Type type, Findings findings) {
+  private static List<Object> parseItems(YamlList list, ApiFields.Type type, Findings findings) {
     List<Object> items = new ArrayList<>();
     for (YamlNode item : list.items()) {
-      items.add(tree(item, type.item().orElseThrow(), findings));
+      items.add(parseValue(item, type.item().orElseThrow(), findings));
     }
     return items;
   }
 
-  private static Object scalar(YamlScalar scalar, ApiFields.Shape shape, Findings findings) {
+  private static Object parseScalar(YamlScalar scalar, ApiFields.Shape shape, Findings findings) {
     Object typed = YamlTrees.of(scalar);
     Object value = switch (shape) {
       case INTEGER -> typed instanceof Long ? typed : null;
@@ -97,12 +100,12 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
       default -> scalar.text();
     };
     if (value == null) {
-      Types.reportInvalid(scalar, words(shape), "", WRONG_TYPE, findings);
+      Types.reportInvalid(scalar, describeShape(shape), "", WRONG_TYPE, findings);
     }
     return value;
   }
 
-  private static String words(ApiFields.Shape shape) {
+  private static String describeShape(ApiFields.Shape shape) {
     return switch (shape) {
       case OBJECT, MAP -> "a map";
       case LIST -> "a list";
@@ -115,7 +118,9 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
 
   @Override
   public Map<String, Object> schema(boolean partial) {
-    return strict.isPresent() ? strict.get().schema(partial) : schema(pod().field(name));
+    return strict.isPresent()
+        ? strict.get().schema(partial)
+        : schema(podSpecSchema().field(name));
   }
 
   private static Map<String, Object> schema(ApiFields.Type type) {
@@ -141,16 +146,16 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
   public String description() {
     return strict
         .map(ValueType::description)
-        .orElseGet(() -> words(pod().field(name).shape()) + ", as in pods");
+        .orElseGet(() -> describeShape(podSpecSchema().field(name).shape()) + ", as in pods");
   }
 
   @Override
-  public String reference(Map<String, String> types) {
-    return strict.map(type -> type.reference(types)).orElseGet(this::description);
+  public String describeForReferencePage(Map<String, String> types) {
+    return strict.map(type -> type.describeForReferencePage(types)).orElseGet(this::description);
   }
 
   @Override
-  public Map<String, RecordType<?>> shapes() {
-    return strict.map(ValueType::shapes).orElse(Map.of());
+  public Map<String, RecordType<?>> nestedSections() {
+    return strict.map(ValueType::nestedSections).orElse(Map.of());
   }
 }

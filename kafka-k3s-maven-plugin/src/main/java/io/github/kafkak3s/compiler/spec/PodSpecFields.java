@@ -57,9 +57,9 @@ public final class PodSpecFields {
    * first broker pool, because that pool's Kubernetes nodes are allowed to run the Kafka image and
    * may have it cached.
    */
-  public static Map<String, Located<Object>> ofProvision(KafkaSpec spec) {
+  public static Map<String, Located<Object>> provisionerSchedulingFields(KafkaSpec spec) {
     Map<String, Located<Object>> fields = spec.value(KafkaSpec.NODE_POOLS)
-        .get(spec.firstPool(Role.BROKER).orElseThrow())
+        .get(spec.firstPoolWithRole(Role.BROKER).orElseThrow())
         .value()
         .podFields();
     fields.keySet().retainAll(List.of("nodeSelector", "tolerations"));

@@ -45,21 +45,21 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
 
   /** Declares a required field. */
   <T> Field<M, T> required(String name, ValueType<T> type, String doc) {
-    return with(new Field<>(name, type, true, Optional.empty(), "", doc));
+    return addField(new Field<>(name, type, true, Optional.empty(), "", doc));
   }
 
   /** Declares an optional field with a constant default. */
   <T> Field<M, T> optional(
       String name, ValueType<T> type, T fallback, String defaultWords, String doc) {
-    return with(new Field<>(name, type, false, Optional.of(fallback), defaultWords, doc));
+    return addField(new Field<>(name, type, false, Optional.of(fallback), defaultWords, doc));
   }
 
   /** Declares an optional field whose default is computed or absent. */
   <T> Field<M, T> optional(String name, ValueType<T> type, String defaultWords, String doc) {
-    return with(new Field<>(name, type, false, Optional.empty(), defaultWords, doc));
+    return addField(new Field<>(name, type, false, Optional.empty(), defaultWords, doc));
   }
 
-  private <T> Field<M, T> with(Field<M, T> field) {
+  private <T> Field<M, T> addField(Field<M, T> field) {
     fields.add(field);
     return field;
   }
@@ -71,7 +71,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   @Override
   public Optional<M> read(YamlNode node, Findings findings) {
     if (!(node instanceof YamlMap map)) {
-      return Types.reportWrongType(node, "a map of fields", helpForNoMap(node), findings);
+      return Types.reportWrongType(node, "a map of fields", helpForNonMapValue(node), findings);
     }
     int before = findings.errorCount();
     // Use an IdentityHashMap, because the JVM's first call of a record's hashCode takes longer than
@@ -90,7 +90,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
         findings.add(
             MISSING_FIELD,
             value == null ? map.place() : value.place(),
-            "the field \"%s\" is missing in %s".formatted(field.name(), where(map)),
+            "the field \"%s\" is missing in %s".formatted(field.name(), dottedPathOf(map)),
             "add \"%s\": %s".formatted(field.name(), field.type().description()));
       }
     }
@@ -103,13 +103,13 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   }
 
   /** Returns a map's path for messages, such as {@code spec.nodePools.kafka}. */
-  static String where(YamlNode map) {
+  static String dottedPathOf(YamlNode map) {
     String path = String.join(".", JsonPointer.tokens(map.pointer()));
     return path.isEmpty() ? "kafka.yaml" : path;
   }
 
-  private String helpForNoMap(YamlNode node) {
-    String list = String.join(", ", names());
+  private String helpForNonMapValue(YamlNode node) {
+    String list = String.join(", ", fieldNames());
     if (!(node instanceof YamlScalar scalar)) {
       return "its fields are " + list;
     }
@@ -119,7 +119,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
     return NearEntry.of(scalar.text()).map(e -> "write " + e).orElse("its fields are " + list);
   }
 
-  List<String> names() {
+  List<String> fieldNames() {
     List<String> names = new ArrayList<>(fields.size());
     for (Field<M, ?> field : fields) {
       names.add(field.name());
@@ -152,7 +152,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
 
   /** Returns an empty section, so that an omitted section yields the defaults of its fields. */
   @Override
-  public Optional<M> absent(Place place) {
+  public Optional<M> valueWhenOmitted(Place place) {
     return Optional.of(build.apply(new Values(place, Map.of(), Map.of())));
   }
 
@@ -162,7 +162,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
   }
 
   @Override
-  public Map<String, RecordType<?>> shapes() {
+  public Map<String, RecordType<?>> nestedSections() {
     return Map.of("", this);
   }
 }

@@ -56,8 +56,8 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
   public SortedMap<String, String> newNames() {
     SortedMap<String, String> names = new TreeMap<>();
     value(TOPICS)
-        .forEach(
-            (name, target) -> names.put(name, target.value().given(Target.AS).orElse(name)));
+        .forEach((name, target) ->
+            names.put(name, target.value().optionalValue(Target.AS).orElse(name)));
     return names;
   }
 

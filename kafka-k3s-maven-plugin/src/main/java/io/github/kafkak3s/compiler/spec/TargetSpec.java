@@ -114,7 +114,7 @@ public final class TargetSpec extends Fields<TargetSpec> {
     }
 
     @Override
-    public Map<String, RecordType<?>> shapes() {
+    public Map<String, RecordType<?>> nestedSections() {
       Map<String, RecordType<?>> shapes = new LinkedHashMap<>();
       shapes.put("", Counted.SHAPE);
       shapes.put("[]", K3sNode.SHAPE);

@@ -36,14 +36,15 @@ public final class TolerationSpec extends Fields<TolerationSpec> {
 
   @Override
   void check(Findings findings) {
-    boolean exists = given(OPERATOR).filter("Exists"::equals).isPresent();
+    boolean exists = optionalValue(OPERATOR).filter("Exists"::equals).isPresent();
     if (find(KEY).isEmpty() && !exists) {
       report("a toleration without a key needs the operator Exists", findings);
     }
     if (exists && find(VALUE).isPresent()) {
       report("a toleration with the operator Exists takes no value", findings);
     }
-    if (find(SECONDS).isPresent() && given(EFFECT).filter("NoExecute"::equals).isEmpty()) {
+    if (find(SECONDS).isPresent()
+        && optionalValue(EFFECT).filter("NoExecute"::equals).isEmpty()) {
       report("tolerationSeconds needs the effect NoExecute", findings);
     }
   }

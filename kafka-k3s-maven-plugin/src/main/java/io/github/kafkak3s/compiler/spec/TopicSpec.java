@@ -74,13 +74,13 @@ public final class TopicSpec extends Fields<TopicSpec> {
       }
       if (!name.matches(SYNTAX) || name.equals(".") || name.equals("..")) {
         return Types.reportInvalid(
-            scalar, description(), help(name), TopicRules.INVALID_NAME, findings);
+            scalar, description(), suggestValidName(name), TopicRules.INVALID_NAME, findings);
       }
       return Optional.of(name);
     }
 
     /** Suggests a valid name if only separators need replacing. */
-    private static String help(String name) {
+    private static String suggestValidName(String name) {
       if (name.matches("[a-zA-Z0-9._-]{0,249}\\*")) {
         return "write the whole name of each topic. A prefix belongs to the ACLs of a user: reads: [%s]"
             .formatted(name.length() == 1 ? "\"*\"" : name);
@@ -102,8 +102,8 @@ public final class TopicSpec extends Fields<TopicSpec> {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return ValueType.defined(NAME, DEFINITION, types);
+    public String describeForReferencePage(Map<String, String> types) {
+      return ValueType.registerNamedType(NAME, DEFINITION, types);
     }
   }
 }

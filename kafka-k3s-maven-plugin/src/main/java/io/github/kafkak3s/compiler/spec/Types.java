@@ -58,7 +58,7 @@ final class Types {
     findings.add(
         rule,
         scalar.place(),
-        "\"%s\" is not %s".formatted(Texts.shown(scalar.text()), words),
+        "\"%s\" is not %s".formatted(Texts.shortenForDisplay(scalar.text()), words),
         isPlaceholder
             ? "write the value itself: variables are not expanded here. Use environments "
                 + "for what differs between clusters"
@@ -79,8 +79,8 @@ final class Types {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return definition.isEmpty() ? name : ValueType.defined(name, definition, types);
+    public String describeForReferencePage(Map<String, String> types) {
+      return definition.isEmpty() ? name : ValueType.registerNamedType(name, definition, types);
     }
 
     @Override
@@ -192,7 +192,9 @@ final class Types {
         return reportInvalid(
             scalar,
             description(),
-            meaning == null ? NearestName.hint(scalar.text(), choices) : "write it without quotes",
+            meaning == null
+                ? NearestName.didYouMeanHint(scalar.text(), choices)
+                : "write it without quotes",
             WRONG_TYPE,
             findings);
       }
@@ -223,7 +225,8 @@ final class Types {
     @Override
     public Optional<List<Located<T>>> read(YamlNode node, Findings findings) {
       if (node instanceof YamlScalar scalar && !scalar.isNull()) {
-        String help = "write it in brackets: [%s]".formatted(Texts.shown(scalar.text()));
+        String help =
+            "write it in brackets: [%s]".formatted(Texts.shortenForDisplay(scalar.text()));
         return reportWrongType(node, description(), help, findings);
       }
       if (!(node instanceof YamlList list)) {
@@ -252,13 +255,13 @@ final class Types {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return "a list, each " + item.reference(types);
+    public String describeForReferencePage(Map<String, String> types) {
+      return "a list, each " + item.describeForReferencePage(types);
     }
 
     @Override
-    public Map<String, RecordType<?>> shapes() {
-      return prefixed("[]", item.shapes());
+    public Map<String, RecordType<?>> nestedSections() {
+      return prefixPaths("[]", item.nestedSections());
     }
   }
 
@@ -327,9 +330,9 @@ final class Types {
               WRONG_TYPE,
               entry.keyPlace(),
               "\"%s\" is next to \"%s\", not below it"
-                  .formatted(entry.name(), Texts.shown(named.name())),
+                  .formatted(entry.name(), Texts.shortenForDisplay(named.name())),
               "indent it, and the other fields that belong to \"%s\", further"
-                  .formatted(Texts.shown(named.name())));
+                  .formatted(Texts.shortenForDisplay(named.name())));
           return true;
         }
       }
@@ -348,8 +351,8 @@ final class Types {
     }
 
     private boolean isField(String name) {
-      RecordType<?> shape = value.shapes().get("");
-      return shape != null && shape.names().contains(name);
+      RecordType<?> shape = value.nestedSections().get("");
+      return shape != null && shape.fieldNames().contains(name);
     }
 
     @Override
@@ -358,13 +361,14 @@ final class Types {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return "a map from %s to %s".formatted(key.reference(types), value.reference(types));
+    public String describeForReferencePage(Map<String, String> types) {
+      return "a map from %s to %s"
+          .formatted(key.describeForReferencePage(types), value.describeForReferencePage(types));
     }
 
     @Override
-    public Map<String, RecordType<?>> shapes() {
-      return prefixed(".<name>", value.shapes());
+    public Map<String, RecordType<?>> nestedSections() {
+      return prefixPaths(".<name>", value.nestedSections());
     }
   }
 
@@ -380,8 +384,8 @@ final class Types {
     }
 
     @Override
-    public Optional<T> absent(Place place) {
-      return type.get().absent(place);
+    public Optional<T> valueWhenOmitted(Place place) {
+      return type.get().valueWhenOmitted(place);
     }
 
     @Override
@@ -395,13 +399,13 @@ final class Types {
     }
 
     @Override
-    public String reference(Map<String, String> types) {
-      return type.get().reference(types);
+    public String describeForReferencePage(Map<String, String> types) {
+      return type.get().describeForReferencePage(types);
     }
 
     @Override
-    public Map<String, RecordType<?>> shapes() {
-      return type.get().shapes();
+    public Map<String, RecordType<?>> nestedSections() {
+      return type.get().nestedSections();
     }
   }
 
@@ -421,7 +425,7 @@ final class Types {
     return Optional.empty();
   }
 
-  private static Map<String, RecordType<?>> prefixed(
+  private static Map<String, RecordType<?>> prefixPaths(
       String prefix, Map<String, RecordType<?>> shapes) {
     Map<String, RecordType<?>> result = new LinkedHashMap<>();
     shapes.forEach((path, shape) -> result.put(prefix + path, shape));

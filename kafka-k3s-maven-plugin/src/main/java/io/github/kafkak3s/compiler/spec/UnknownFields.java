@@ -44,7 +44,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
    * also be reported as missing.
    */
   static Set<String> report(RecordType<?> shape, YamlMap map, Findings findings) {
-    List<String> names = shape.names();
+    List<String> names = shape.fieldNames();
     for (YamlMap.Entry entry : map.entries()) {
       if (!names.contains(entry.name())) {
         return new UnknownFields(shape, map, map.pointer().isEmpty() ? TOP_LEVEL_FIELDS : names)
@@ -55,10 +55,10 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   private Set<String> report(Findings findings) {
-    Optional<String> tooDeep = fieldOfSpec();
+    Optional<String> tooDeep = findOverIndentedSpecField();
     if (tooDeep.isPresent()) {
       YamlMap.Entry first = map.entries().iterator().next();
-      add(
+      reportUnknownField(
           first,
           "\"%s\" above it is a field of spec: indent it less".formatted(tooDeep.get()),
           findings);
@@ -72,22 +72,24 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
       }
       Optional<String> help = misplacedFieldHint(entry);
       if (help.isEmpty()) {
-        Optional<String> field = otherName(name).or(() -> NearestName.of(name, names));
+        Optional<String> field = findEquivalentField(name).or(() -> NearestName.of(name, names));
         field.ifPresent(meant::add);
         help = field.map(near -> NearEntry.of(name)
             .map(written -> "write " + written)
             .orElse("did you mean \"" + near + "\"?"));
       }
-      add(entry, help.orElse("its fields are " + String.join(", ", names)), findings);
+      reportUnknownField(
+          entry, help.orElse("its fields are " + String.join(", ", names)), findings);
     }
     return meant;
   }
 
-  private void add(YamlMap.Entry entry, String help, Findings findings) {
+  private void reportUnknownField(YamlMap.Entry entry, String help, Findings findings) {
     findings.add(
         UNKNOWN_FIELD,
         entry.keyPlace(),
-        "%s has no field \"%s\"".formatted(RecordType.where(map), Texts.shown(entry.name())),
+        "%s has no field \"%s\""
+            .formatted(RecordType.dottedPathOf(map), Texts.shortenForDisplay(entry.name())),
         help);
   }
 
@@ -95,17 +97,17 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
    * Returns the key of this map if it is a {@code spec} field that is mistakenly indented under
    * {@code nodePools}, where it looks like a pool.
    */
-  private Optional<String> fieldOfSpec() {
+  private Optional<String> findOverIndentedSpecField() {
     List<String> path = JsonPointer.tokens(map.pointer());
     return path.size() == 3
             && path.get(1).equals("nodePools")
-            && KafkaSpec.SHAPE.names().contains(path.get(2))
+            && KafkaSpec.SHAPE.fieldNames().contains(path.get(2))
             && map.entries().stream().noneMatch(entry -> names.contains(entry.name()))
         ? Optional.of(path.get(2))
         : Optional.empty();
   }
 
-  private Optional<String> otherName(String name) {
+  private Optional<String> findEquivalentField(String name) {
     return Optional.ofNullable(OTHER_NAMES.get(name)).filter(names::contains);
   }
 
@@ -113,14 +115,14 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   private Optional<String> misplacedFieldHint(YamlMap.Entry entry) {
     String name = entry.name();
     if (entry.value() instanceof YamlMap item && !item.entries().isEmpty()) {
-      Optional<String> field = fieldOfItems(item);
+      Optional<String> field = findFieldAcceptingEntry(item);
       if (field.isPresent()) {
         return Optional.of("write it below %s, indented further".formatted(field.get()));
       }
     } else if (name.indexOf('.') > 0 && names.contains("config")) {
       return Optional.of("write it below config, where Kafka options belong");
     }
-    return otherName(name).isPresent()
+    return findEquivalentField(name).isPresent()
         ? Optional.empty()
         : nestedSectionHint(name).or(() -> parentSectionHint(name)).or(() -> podFieldHint(name));
   }
@@ -129,11 +131,11 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
    * Returns the name of the map-valued field, such as {@code topics}, under which the given map
    * would be a valid entry.
    */
-  private Optional<String> fieldOfItems(YamlMap item) {
+  private Optional<String> findFieldAcceptingEntry(YamlMap item) {
     for (Field<?, ?> field : shape.fields()) {
-      RecordType<?> items = field.type().shapes().get(".<name>");
+      RecordType<?> items = field.type().nestedSections().get(".<name>");
       if (items != null
-          && item.entries().stream().allMatch(each -> items.names().contains(each.name()))) {
+          && item.entries().stream().allMatch(each -> items.fieldNames().contains(each.name()))) {
         return Optional.of(field.name());
       }
     }
@@ -148,12 +150,12 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     while (!level.isEmpty()) {
       Map<String, RecordType<?>> next = new LinkedHashMap<>();
       for (Map.Entry<String, RecordType<?>> each : level.entrySet()) {
-        if (each.getValue().names().contains(name)) {
-          String start = map.pointer().isEmpty() ? "" : RecordType.where(map) + ".";
-          return has(start + each.getKey().substring(1), name);
+        if (each.getValue().fieldNames().contains(name)) {
+          String start = map.pointer().isEmpty() ? "" : RecordType.dottedPathOf(map) + ".";
+          return fieldLocationHint(start + each.getKey().substring(1), name);
         }
         for (Field<?, ?> field : each.getValue().fields()) {
-          field.type().shapes().forEach((path, inner) -> {
+          field.type().nestedSections().forEach((path, inner) -> {
             if (!path.contains("[]")) {
               next.put(each.getKey() + "." + field.name() + path, inner);
             }
@@ -171,15 +173,15 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
     if (path.isEmpty() || !path.get(0).equals("spec") || path.size() > 3) {
       return Optional.empty();
     }
-    if (path.size() > 1 && KafkaSpec.SHAPE.names().contains(name)) {
-      return has("spec", name);
+    if (path.size() > 1 && KafkaSpec.SHAPE.fieldNames().contains(name)) {
+      return fieldLocationHint("spec", name);
     }
     return TOP_LEVEL_FIELDS.contains(name)
-        ? has("kafka.yaml", name).map(hint -> hint + ", without indentation")
+        ? fieldLocationHint("kafka.yaml", name).map(hint -> hint + ", without indentation")
         : Optional.empty();
   }
 
-  private static Optional<String> has(String where, String name) {
+  private static Optional<String> fieldLocationHint(String where, String name) {
     return Optional.of("%s has a field \"%s\"".formatted(where, name));
   }
 
@@ -188,9 +190,9 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
    */
   private Optional<String> podFieldHint(String name) {
     if (name.startsWith("imagePull")) {
-      return has("spec.image", name.replace("imagePull", "pull"));
+      return fieldLocationHint("spec.image", name.replace("imagePull", "pull"));
     }
-    ApiFields.Type pod = PodFieldType.pod();
+    ApiFields.Type pod = PodFieldType.podSpecSchema();
     String path = "/spec/template/spec";
     if (pod.field(name) == null) {
       pod = pod.field("containers").item().orElseThrow();

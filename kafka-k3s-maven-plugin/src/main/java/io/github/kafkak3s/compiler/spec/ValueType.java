@@ -30,7 +30,7 @@ interface ValueType<T> {
    *
    * @param place the location of the enclosing map
    */
-  default Optional<T> absent(Place place) {
+  default Optional<T> valueWhenOmitted(Place place) {
     return Optional.empty();
   }
 
@@ -42,17 +42,17 @@ interface ValueType<T> {
    *
    * @param types receives the definitions of named types
    */
-  default String reference(Map<String, String> types) {
+  default String describeForReferencePage(Map<String, String> types) {
     return description();
   }
 
   /** Returns the sections nested in this type by relative path, for the reference page. */
-  default Map<String, RecordType<?>> shapes() {
+  default Map<String, RecordType<?>> nestedSections() {
     return Map.of();
   }
 
   /** Registers a named type for the reference page's type table and returns a link to it. */
-  static String defined(String name, String definition, Map<String, String> types) {
+  static String registerNamedType(String name, String definition, Map<String, String> types) {
     types.put(name, definition);
     return "[" + name + "](#types)";
   }

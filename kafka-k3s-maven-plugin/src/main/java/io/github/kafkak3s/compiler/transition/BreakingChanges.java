@@ -38,7 +38,7 @@ final class BreakingChanges {
   }
 
   /** Records the rule ids that the new manifests already list as accepted breaking changes. */
-  void accept(Set<String> rules) {
+  void markAcceptedInManifests(Set<String> rules) {
     inManifests.addAll(rules);
   }
 

@@ -28,7 +28,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     compareDigests();
     compareKubernetesNodes();
     compareReleases();
-    compareRoll();
+    checkRollingRestarts();
   }
 
   /**
@@ -36,8 +36,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * after a full restart it may be a controller.
    */
   private void compareKubernetesNodes() {
-    int needed = kubernetesNodes(after);
-    if (needed > Math.max(1, kubernetesNodes(before))) {
+    int needed = requiredKubernetesNodeCount(after);
+    if (needed > Math.max(1, requiredKubernetesNodeCount(before))) {
       breaking.addStep(
           ROLL,
           "%s pods must be on different Kubernetes nodes now: with fewer nodes than that, one stays Pending, and after a restart of all it may be a controller"
@@ -49,7 +49,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Estimates how many Kubernetes nodes the pods need. For each pod it counts the pod itself and
    * all pods that anti-affinity keeps off its node, and returns the largest count.
    */
-  private static int kubernetesNodes(ClusterFacts facts) {
+  private static int requiredKubernetesNodeCount(ClusterFacts facts) {
     Collection<KafkaNode> nodes = facts.nodes().values();
     return nodes.stream()
         .mapToInt(node -> (int) nodes.stream()
@@ -104,16 +104,16 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
           && was.isReleaseKnown()
           && now.isReleaseKnown()
           && now.release().compareTo(was.release()) < 0
-          && !now.release().line().equals(was.release().line())) {
+          && !now.release().minorVersion().equals(was.release().minorVersion())) {
         breaking.add(
             DOWNGRADE,
             was.container().node().placeOf("image"),
             ("Kafka is downgraded from %s to %s: an older release does not start on "
                     + "the metadata of a newer one")
-                .formatted(was.release().line(), now.release().line()),
+                .formatted(was.release().minorVersion(), now.release().minorVersion()),
             ("restore the version; a downgrade is possible only while the cluster's "
                     + "metadata version is %s or older (kafka-features describe)")
-                .formatted(now.release().line()));
+                .formatted(now.release().minorVersion()));
         return;
       }
     }
@@ -123,12 +123,13 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Reports simultaneous restarts. Kubernetes rolls one pod at a time per StatefulSet but does not
    * coordinate StatefulSets.
    */
-  private void compareRoll() {
+  private void checkRollingRestarts() {
     List<String> sets = new ArrayList<>();
     for (Map.Entry<String, K8sObject> set : before.statefulSets().entrySet()) {
       K8sObject next = after.statefulSets().get(set.getKey());
       if (next != null
-          && !Transitions.same(set.getValue().node(), next.node(), "spec", "template")) {
+          && !Transitions.haveEqualValuesAt(
+              set.getValue().node(), next.node(), "spec", "template")) {
         sets.add(set.getKey());
       }
     }
@@ -136,31 +137,31 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
       breaking.addStep(
           ROLL,
           "this change restarts the pods of %s: push it while every pod is ready"
-              .formatted(names(sets)));
+              .formatted(joinAbbreviated(sets)));
     }
     Map<String, KafkaNode> voting = before.nodes(Role.CONTROLLER);
     List<String> controllers = setsContaining(voting, sets);
     List<String> brokers = setsContaining(before.nodes(Role.BROKER), sets);
     int voters = voting.size();
     if (controllers.size() > 1 && controllers.size() > (voters - 1) / 2) {
-      roll(
+      reportSimultaneousRestart(
           controllers,
           "with %s of %s controllers down, there is no quorum"
               .formatted(controllers.size(), voters));
-    } else if (brokers.size() > 1 && brokers.size() > before.writeSlack()) {
-      roll(
+    } else if (brokers.size() > 1 && brokers.size() > before.toleratedBrokerFailures()) {
+      reportSimultaneousRestart(
           brokers,
           "with %s brokers down, the partitions that they share accept no writes"
               .formatted(brokers.size()));
     }
   }
 
-  private void roll(List<String> sets, String consequence) {
+  private void reportSimultaneousRestart(List<String> sets, String consequence) {
     breaking.add(
         SIMULTANEOUS_ROLL,
         before.statefulSets().get(sets.get(0)).place(),
         "this change restarts a pod of %s StatefulSets at the same time (%s): %s"
-            .formatted(sets.size(), names(sets), consequence),
+            .formatted(sets.size(), joinAbbreviated(sets), consequence),
         "change one pool at a time, each in a separate commit (its config, "
             + "resources or restart); change what they have in common, such as the "
             + "version, when traffic is low");
@@ -172,7 +173,7 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /** Joins names for a message, truncating long lists. */
-  static String names(List<String> names) {
+  static String joinAbbreviated(List<String> names) {
     return names.size() <= MAX_NAMED
         ? String.join(", ", names)
         : String.join(", ", names.subList(0, MAX_NAMED - 1)) + ", …";

@@ -9,10 +9,10 @@ import java.util.Set;
  *
  * @param added the directories of new clusters
  * @param minIsr the committed {@code min.insync.replicas} of each running cluster that keeps this
- * value even though the new bundle changes it
+ *     value even though the new bundle changes it
  * @param steps the required manual steps
  * @param deletions the command that deletes removed objects, which {@code kubectl apply} does not
- * prune
+ *     prune
  * @param accepted the newly accepted rule ids, to be recorded in the manifests
  */
 public record BundleChanges(

@@ -65,11 +65,11 @@ final class ClusterFacts {
     model.set().ofKind("StatefulSet").forEach(set -> statefulSets.put(set.name(), set));
     model.nodes().forEach(node -> nodes.put(node.podName(), node));
     for (K8sObject map : model.set().ofKind("ConfigMap")) {
-      lines(map, "format.policy").stream()
+      readConfigMapLines(map, "format.policy").stream()
           .filter(line -> line.text().startsWith(REFORMAT))
           .map(line -> new Fact(line.text().substring(REFORMAT.length()), line.place()))
           .forEach(pod -> reformats.putIfAbsent(pod.text(), pod));
-      lines(map, "cluster.state").forEach(this::addProvisioned);
+      readConfigMapLines(map, "cluster.state").forEach(this::addProvisioned);
     }
   }
 
@@ -99,7 +99,7 @@ final class ClusterFacts {
         ManifestSet.of(directory, texts, documents), LintContext.NONE, catalogues));
   }
 
-  private static List<Fact> lines(K8sObject map, String key) {
+  private static List<Fact> readConfigMapLines(K8sObject map, String key) {
     if (!(map.node().at("data", key) instanceof YamlScalar scalar)) {
       return List.of();
     }
@@ -145,7 +145,7 @@ final class ClusterFacts {
   }
 
   /** Returns the PVC templates of a StatefulSet by name, in order. */
-  static Map<String, YamlMap> claims(K8sObject statefulSet) {
+  static Map<String, YamlMap> pvcTemplatesOf(K8sObject statefulSet) {
     Map<String, YamlMap> claims = new LinkedHashMap<>();
     for (YamlMap claim : statefulSet.node().mapsAt("spec", "volumeClaimTemplates")) {
       claims.put(claim.textAt("metadata", "name"), claim);
@@ -174,7 +174,7 @@ final class ClusterFacts {
 
   /** Returns the source location of a Kafka node's config. */
   static Place place(KafkaNode node) {
-    return node.readFile()
+    return node.propertiesFileInUse()
         .map(ConfigFile::keyPlace)
         .orElseGet(() -> node.workload().object().place());
   }
@@ -211,7 +211,7 @@ final class ClusterFacts {
    * Returns a builder for Kafka tool commands that work before and after a change. It prefers a
    * broker that exists in both versions.
    */
-  static ToolCommands tools(ClusterFacts before, ClusterFacts after) {
+  static ToolCommands toolCommandsFor(ClusterFacts before, ClusterFacts after) {
     Collection<KafkaNode> brokers = after.nodes(Role.BROKER).values();
     Set<String> former = before.nodes(Role.BROKER).keySet();
     return brokers.stream()
@@ -219,8 +219,9 @@ final class ClusterFacts {
         .findFirst()
         .or(() -> brokers.stream().findFirst())
         .map(node -> ToolCommands.of(after.model, node, before.isSecured() && after.isSecured()))
-        .map(tools ->
-            before.release().isEmpty() ? tools : tools.since(before.release().get()))
+        .map(tools -> before.release().isEmpty()
+            ? tools
+            : tools.compatibleWith(before.release().get()))
         .orElse(ToolCommands.OF_DOCS);
   }
 
@@ -241,17 +242,17 @@ final class ClusterFacts {
    * Returns an explicitly set property. Controllers take precedence, because their values apply to
    * explicitly created topics.
    */
-  Optional<Fact> setting(String option) {
+  Optional<Fact> explicitSetting(String option) {
     return Stream.concat(
             nodes.values().stream().filter(KafkaNode::isController), nodes.values().stream())
-        .flatMap(node -> node.declared().explicit(option).stream())
-        .map(ClusterFacts::fact)
+        .flatMap(node -> node.declared().findExplicit(option).stream())
+        .map(ClusterFacts::toFact)
         .findFirst();
   }
 
   /** Returns the value of an explicitly set property, or {@code otherwise} if it is not set. */
-  String setting(String option, String otherwise) {
-    return setting(option).map(Fact::text).orElse(otherwise);
+  String explicitSetting(String option, String otherwise) {
+    return explicitSetting(option).map(Fact::text).orElse(otherwise);
   }
 
   /** Returns a property's default in this Kafka release, or an empty string if it has none. */
@@ -263,12 +264,12 @@ final class ClusterFacts {
   }
 
   /** Returns a property's value and source location. An unknown value becomes an empty string. */
-  static Fact fact(NodeOption option) {
+  static Fact toFact(NodeOption option) {
     return new Fact(option.value().orElse("").strip(), option.keyPlace());
   }
 
   /** Returns the {@code --release-version} that disks are formatted with, if it is set. */
-  Optional<String> formattedAs() {
+  Optional<String> formatReleaseVersion() {
     return nodes.values().stream()
         .flatMap(node -> node.format().arguments().stream())
         .filter(argument -> argument.startsWith(RELEASE))
@@ -285,7 +286,7 @@ final class ClusterFacts {
   }
 
   /** Returns the Secrets that the generated pods need and that the bundle does not provide. */
-  Set<String> secrets() {
+  Set<String> missingSecretNames() {
     Set<String> needed = model.workloads().stream()
         .filter(workload -> workload.object().labels().containsKey(KafkaCluster.LABEL))
         .flatMap(workload -> Reference.of(workload).stream())
@@ -298,7 +299,7 @@ final class ClusterFacts {
   }
 
   /** Returns the names of the Secrets with the nodes' certificates. */
-  Set<String> certificates() {
+  Set<String> certificateSecretNames() {
     return CertificateSecrets.ofNodes(model.kafkaWorkloads());
   }
 
@@ -310,7 +311,7 @@ final class ClusterFacts {
   /**
    * Returns how many brokers can be down without blocking writes to topics with default settings.
    */
-  long writeSlack() {
+  long toleratedBrokerFailures() {
     return nodes(Role.BROKER).values().stream()
         .flatMap(node -> node
             .declared()
@@ -325,7 +326,7 @@ final class ClusterFacts {
   }
 
   /** Returns the space-separated rule ids in the {@link AcceptedChanges} annotation. */
-  String accepted() {
+  String acceptedRuleIds() {
     return statefulSets.values().stream()
         .map(set -> AcceptedChanges.of(set.annotations()))
         .max(Comparator.comparing(String::length))
@@ -335,7 +336,7 @@ final class ClusterFacts {
   /**
    * Returns {@code namespace/cluster} from the StatefulSets, or an empty string if there are none.
    */
-  String identity() {
+  String namespacedClusterName() {
     return statefulSets.values().stream()
         .findFirst()
         .map(set -> set.namespace() + "/" + set.labels().getOrDefault(KafkaCluster.LABEL, ""))

@@ -82,7 +82,7 @@ public final class CommittedBundles {
    *
    * @param rules the accepted rule ids by directory
    */
-  public CommittedBundles accepting(Map<String, String> rules) {
+  public CommittedBundles withAcceptedChanges(Map<String, String> rules) {
     return new CommittedBundles(output, name, others, rules, sources, isRenewed);
   }
 
@@ -90,7 +90,7 @@ public final class CommittedBundles {
    * Returns a copy that lets new bundles adopt all current defaults that do not restart pods.
    * Otherwise a bundle only adopts them along with another change.
    */
-  public CommittedBundles renewed() {
+  public CommittedBundles adoptingCurrentDefaults() {
     return new CommittedBundles(output, name, others, accepted, sources, true);
   }
 
@@ -107,8 +107,8 @@ public final class CommittedBundles {
    */
   public String accepted(String directory, String former) {
     String before = "";
-    for (String file : names(former, file -> file.endsWith("-statefulset.yaml"))) {
-      String each = file(former, file).map(AcceptedChanges::read).orElse("");
+    for (String file : listFileNames(former, file -> file.endsWith("-statefulset.yaml"))) {
+      String each = readGeneratedFile(former, file).map(AcceptedChanges::read).orElse("");
       before = each.length() > before.length() ? each : before;
     }
     return AcceptedChanges.join(before, accepted.getOrDefault(directory, ""));
@@ -120,7 +120,7 @@ public final class CommittedBundles {
    *
    * @param present the directories that kafka.yaml produces now
    */
-  public List<String> former(Set<String> present) {
+  public List<String> obsoleteDirectories(Set<String> present) {
     Set<String> names = new TreeSet<>();
     others.forEach((file, text) -> {
       if (text.isPresent()) {
@@ -149,37 +149,37 @@ public final class CommittedBundles {
   }
 
   /** Returns whether a file exists, generated or not. */
-  boolean has(String directory, String file) {
+  boolean hasFile(String directory, String file) {
     return Files.exists(output.resolve(directory).resolve(file));
   }
 
   /**
    * Returns the text of a generated file with LF line endings. Read errors are reported by
-   * {@link #files}.
+   * {@link #readGeneratedFiles}.
    */
-  public Optional<String> file(String directory, String file) {
-    return cached(directory + "/" + file).text();
+  public Optional<String> readGeneratedFile(String directory, String file) {
+    return readCached(directory + "/" + file).text();
   }
 
   /** Returns the texts of the generated files in a directory whose names have a suffix. */
   public List<String> filesEndingWith(String directory, String suffix) {
-    return names(directory, file -> file.endsWith(suffix)).stream()
-        .flatMap(file -> file(directory, file).stream())
+    return listFileNames(directory, file -> file.endsWith(suffix)).stream()
+        .flatMap(file -> readGeneratedFile(directory, file).stream())
         .toList();
   }
 
   /** Returns the text of a generated file, given its display name. */
-  public Optional<String> source(String shown) {
+  public Optional<String> readByDisplayName(String shown) {
     return shown.startsWith(name + "/")
-        ? cached(shown.substring(name.length() + 1)).text()
+        ? readCached(shown.substring(name.length() + 1)).text()
         : Optional.empty();
   }
 
   /** Returns the texts of all generated files of a directory by name. */
-  Map<String, String> files(String directory, Findings findings) {
+  Map<String, String> readGeneratedFiles(String directory, Findings findings) {
     Map<String, String> files = new TreeMap<>();
-    for (String file : names(directory, file -> true)) {
-      Source source = cached(directory + "/" + file);
+    for (String file : listFileNames(directory, file -> true)) {
+      Source source = readCached(directory + "/" + file);
       source.faults().forEach(findings::add);
       source.text().ifPresent(text -> files.put(file, text));
     }
@@ -188,7 +188,7 @@ public final class CommittedBundles {
     return files;
   }
 
-  private Set<String> names(String directory, Predicate<String> wanted) {
+  private Set<String> listFileNames(String directory, Predicate<String> wanted) {
     Set<String> names = new TreeSet<>();
     Path path = output.resolve(directory);
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -199,7 +199,7 @@ public final class CommittedBundles {
             InputRules.UNREADABLE_INPUT,
             Severity.ERROR,
             Place.ofFile(name(directory)),
-            "this cannot be read: " + YamlSource.reason(e),
+            "this cannot be read: " + YamlSource.describeError(e),
             "");
         sources.put(directory, new Source(Optional.empty(), List.of(fault)));
       }
@@ -212,7 +212,7 @@ public final class CommittedBundles {
     return names;
   }
 
-  private Source cached(String file) {
+  private Source readCached(String file) {
     return sources.computeIfAbsent(file, this::read);
   }
 

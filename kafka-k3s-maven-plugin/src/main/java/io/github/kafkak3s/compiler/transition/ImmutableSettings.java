@@ -27,9 +27,9 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   private static final String FACTOR = "default.replication.factor";
 
   /** Kafka's internal topics, by the prefix of their config properties. */
-  private static final Map<String, String> INTERNAL = internal();
+  private static final Map<String, String> INTERNAL = internalTopicsByPrefix();
 
-  private static Map<String, String> internal() {
+  private static Map<String, String> internalTopicsByPrefix() {
     Map<String, String> topics = new LinkedHashMap<>();
     topics.put("offsets.topic.", "__consumer_offsets");
     topics.put("transaction.state.log.", "__transaction_state");
@@ -45,13 +45,15 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
       breaking.addStep(
           NOT_RETROACTIVE,
           "add partitions to existing topics that need more: they keep their present number",
-          command("kafka-topics", "--alter --topic … --partitions " + value(after, PARTITIONS)));
+          buildToolCommand(
+              "kafka-topics", "--alter --topic … --partitions " + settingValue(after, PARTITIONS)));
     }
     keptMinIsr().ifPresent(this::compareMinIsr);
-    if (value(before, TIERED).equals("true") && !value(after, TIERED).equals("true")) {
+    if (settingValue(before, TIERED).equals("true")
+        && !settingValue(after, TIERED).equals("true")) {
       breaking.add(
           NOT_RETROACTIVE,
-          before.setting(TIERED).orElseThrow().place(),
+          before.explicitSetting(TIERED).orElseThrow().place(),
           TIERED + " is no longer true, but topics stay tiered: brokers do not start while a topic"
               + " with remote.storage.enable=true exists",
           "first write remote.storage.enable: false and remote.log.delete.on.disable: true into the"
@@ -60,12 +62,12 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   private void compareMinIsr(int kept) {
-    String now = value(after, MIN_ISR);
-    String command = command(
+    String now = settingValue(after, MIN_ISR);
+    String command = buildToolCommand(
         "kafka-configs",
         "--alter --entity-type brokers --entity-default --add-config %s=%s"
             .formatted(MIN_ISR, now));
-    if (value(before, FACTOR).equals("1") && isChanged(FACTOR)) {
+    if (settingValue(before, FACTOR).equals("1") && isChanged(FACTOR)) {
       // Raise min ISR last: a new replica counts towards the replication factor immediately, but is
       // not in sync until its data has been copied.
       breaking.addStep(
@@ -77,7 +79,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     }
     breaking.addAfterCommand(
         MIN_ISR_CHANGE_IGNORED,
-        before.setting(MIN_ISR).orElseThrow().place(),
+        before.explicitSetting(MIN_ISR).orElseThrow().place(),
         "%s changes from %s to %s only in the files: a cluster formed by Kafka 4.1 or"
                 .formatted(MIN_ISR, kept, now)
             + " later has it in its metadata, and keeps " + kept,
@@ -88,14 +90,17 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     String partitions = prefix + "num.partitions";
     if (isChanged(partitions)) {
       before
-          .setting(partitions)
-          .or(() -> before.setting(PARTITIONS))
+          .explicitSetting(partitions)
+          .or(() -> before.explicitSetting(PARTITIONS))
           .ifPresent(was -> breaking.add(
               NOT_RETROACTIVE,
               was.place(),
               "%s changes from %s to %s, but %s keeps the partitions it was created with"
                   .formatted(
-                      partitions, value(before, partitions), value(after, partitions), topic),
+                      partitions,
+                      settingValue(before, partitions),
+                      settingValue(after, partitions),
+                      topic),
               "leave it as it was: groups and transactions are located by the number of "
                   + "partitions"));
     }
@@ -111,11 +116,11 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     if (isChanged(option) && !isProvisioned(topic, written)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "set %s of %s, which keeps %s".formatted(written, topic, value(before, option)),
-          command(
+          "set %s of %s, which keeps %s".formatted(written, topic, settingValue(before, option)),
+          buildToolCommand(
               "kafka-configs",
               "--alter --entity-type topics --entity-name %s --add-config %s=%s"
-                  .formatted(topic, written, value(after, option))));
+                  .formatted(topic, written, settingValue(after, option))));
     }
   }
 
@@ -128,23 +133,23 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     String provisioned = "default " + MIN_ISR;
     boolean isFormed = !before.isBefore(Threshold.ELIGIBLE_LEADERS)
         && before
-            .formattedAs()
+            .formatReleaseVersion()
             .map(Threshold.ELIGIBLE_LEADERS::isInMetadataVersion)
             .orElse(true);
     boolean isKept = isChanged(MIN_ISR)
         && !after.provisioned().containsKey(provisioned)
         && (isFormed || before.provisioned().containsKey(provisioned));
-    int kept = Digits.number(value(before, MIN_ISR), 4);
+    int kept = Digits.parseOrMinusOne(settingValue(before, MIN_ISR), 4);
     return isKept && kept >= 0 ? Optional.of(kept) : Optional.empty();
   }
 
-  private String command(String tool, String arguments) {
-    return ClusterFacts.tools(before, after).run(tool, "", arguments);
+  private String buildToolCommand(String tool, String arguments) {
+    return ClusterFacts.toolCommandsFor(before, after).buildCommandLine(tool, "", arguments);
   }
 
   private boolean isChanged(String option) {
-    String was = value(before, option);
-    String now = value(after, option);
+    String was = settingValue(before, option);
+    String now = settingValue(after, option);
     return !was.isEmpty() && !now.isEmpty() && !was.equals(now);
   }
 
@@ -157,12 +162,12 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     return options != null && options.text().contains(option + "=");
   }
 
-  private static String value(ClusterFacts facts, String option) {
+  private static String settingValue(ClusterFacts facts, String option) {
     // Bundles set the replication of internal topics explicitly but use Kafka's defaults for the
     // rest.
     boolean hasDefault = INTERNAL.keySet().stream().anyMatch(option::startsWith)
         && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
-    return facts.setting(option, hasDefault ? facts.defaultOf(option) : "");
+    return facts.explicitSetting(option, hasDefault ? facts.defaultOf(option) : "");
   }
 
   /**
@@ -179,10 +184,11 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     factors.put(FACTOR, "topics created with defaults");
     factors.forEach((option, topics) -> {
       boolean isRaised = isProvisioned(topics, "replicas")
-          && Digits.number(value(after, option), 4) > Digits.number(value(before, option), 4);
+          && Digits.parseOrMinusOne(settingValue(after, option), 4)
+              > Digits.parseOrMinusOne(settingValue(before, option), 4);
       if (isChanged(option) && !isRaised) {
         kept.add("%s (%s, new topics get %s)"
-            .formatted(topics, value(before, option), value(after, option)));
+            .formatted(topics, settingValue(before, option), settingValue(after, option)));
       }
     });
     if (!kept.isEmpty()) {
@@ -195,8 +201,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
 
   /** Checks changes to the metadata version, which is either explicit or the release's default. */
   private void compareMetadata() {
-    Optional<String> was = metadata(before);
-    Optional<String> now = metadata(after);
+    Optional<String> was = metadataVersionOf(before);
+    Optional<String> now = metadataVersionOf(after);
     if (was.isEmpty() || now.isEmpty()) {
       return;
     }
@@ -206,9 +212,10 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
           NOT_RETROACTIVE,
           ("once every pod runs Kafka %s, raise the metadata version, which stays %s until"
                   + " then (never by --release-version)")
-              .formatted(after.release().map(KafkaRelease::line).orElse(now.get()), was.get()),
-          command("kafka-features", "upgrade --metadata " + now.get()));
-    } else if (order < 0 && line(before).equals(line(after))) {
+              .formatted(
+                  after.release().map(KafkaRelease::minorVersion).orElse(now.get()), was.get()),
+          buildToolCommand("kafka-features", "upgrade --metadata " + now.get()));
+    } else if (order < 0 && minorVersionOf(before).equals(minorVersionOf(after))) {
       before.clusterIds().stream()
           .findFirst()
           .ifPresent(script -> breaking.add(
@@ -221,11 +228,11 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  private static Optional<String> metadata(ClusterFacts facts) {
-    return facts.formattedAs().or(() -> line(facts));
+  private static Optional<String> metadataVersionOf(ClusterFacts facts) {
+    return facts.formatReleaseVersion().or(() -> minorVersionOf(facts));
   }
 
-  private static Optional<String> line(ClusterFacts facts) {
-    return facts.release().map(KafkaRelease::line);
+  private static Optional<String> minorVersionOf(ClusterFacts facts) {
+    return facts.release().map(KafkaRelease::minorVersion);
   }
 }

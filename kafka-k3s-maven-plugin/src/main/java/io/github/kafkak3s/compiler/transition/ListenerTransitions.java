@@ -20,49 +20,49 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   void compare() {
     boolean isAlone = before.nodes().size() == 1 && after.nodes().size() == 1;
     for (Role role : Role.values()) {
-      Optional<NodeListeners> was = listeners(before, role);
-      Optional<NodeListeners> now = listeners(after, role);
+      Optional<NodeListeners> was = listenersOfRole(before, role);
+      Optional<NodeListeners> now = listenersOfRole(after, role);
       if (!isAlone
           && was.isPresent()
           && now.isPresent()
-          && isReported(role, was.get(), now.get())) {
+          && reportIfUnreachable(role, was.get(), now.get())) {
         return;
       }
     }
-    first(before, Role.BROKER)
-        .ifPresent(
-            node -> listeners(after, Role.BROKER).ifPresent(now -> compareClients(node, now)));
+    firstNodeWithRole(before, Role.BROKER)
+        .ifPresent(node ->
+            listenersOfRole(after, Role.BROKER).ifPresent(now -> compareClients(node, now)));
   }
 
-  private static Optional<KafkaNode> first(ClusterFacts cluster, Role role) {
+  private static Optional<KafkaNode> firstNodeWithRole(ClusterFacts cluster, Role role) {
     return cluster.nodes(role).values().stream().findFirst();
   }
 
-  private static Optional<NodeListeners> listeners(ClusterFacts cluster, Role role) {
-    return first(cluster, role).map(NodeListeners::of);
+  private static Optional<NodeListeners> listenersOfRole(ClusterFacts cluster, Role role) {
+    return firstNodeWithRole(cluster, role).map(NodeListeners::of);
   }
 
   /**
    * Reports a finding if Kafka nodes with the given role would be unreachable during the rolling
    * restart. Returns whether a finding was reported.
    */
-  private boolean isReported(Role role, NodeListeners was, NodeListeners now) {
+  private boolean reportIfUnreachable(Role role, NodeListeners was, NodeListeners now) {
     String old = was.listenerFor(role);
     String next = now.listenerFor(role);
     boolean isKnown = was.open().containsKey(old) && now.open().containsKey(next);
-    if (!isKnown || now.hasSame(old, was) && was.hasSame(next, now)) {
+    if (!isKnown || now.hasSameListener(old, was) && was.hasSameListener(next, now)) {
       return false;
     }
     boolean isToTls = now.open().get(next).protocol().isEncrypted();
-    String step = isToTls == was.hasSame(next, now) ? "open" : "used";
+    String step = isToTls == was.hasSameListener(next, now) ? "open" : "used";
     breaking.add(
         TWO_PHASE_NEEDED,
         was.place(),
         "the %s listener changes from %s to %s in one step: during the rolling restart, old and new nodes cannot connect to each other"
             .formatted(
                 role == Role.BROKER ? "inter-broker" : "controller",
-                was.shown(old),
-                now.shown(next)),
+                was.describeListener(old),
+                now.describeListener(next)),
         isToTls == was.open().get(old).protocol().isEncrypted()
             ? "restore name and port of " + old
             : "set plaintext: %s under tls for this step, and take the next one once every pod has restarted"
@@ -76,7 +76,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     List<String> kept = new ArrayList<>();
     was.open().forEach((name, listener) -> {
       if (before.isForClients(node, listener.port())) {
-        (now.hasSame(name, was) ? kept : gone).add(name);
+        (now.hasSameListener(name, was) ? kept : gone).add(name);
       }
     });
     if (!gone.isEmpty()) {
@@ -88,7 +88,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
       breaking.add(
           LISTENER_MOVED,
           was.place(),
-          was.shown(first)
+          was.describeListener(first)
               + next.map(to -> (to.isEmpty()
                           ? " loses its external address"
                           : " gets the external address " + to)
@@ -98,8 +98,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
           kept.stream()
               .filter(name -> was.open().get(name).external().isEmpty() == known.isEmpty())
               .findFirst()
-              .map(name -> "move the clients to " + was.shown(name) + " first")
-              .orElseGet(() -> helpToKeep(first, was, now)));
+              .map(name -> "move the clients to " + was.describeListener(name) + " first")
+              .orElseGet(() -> helpForKeepingListener(first, was, now)));
     }
     compareCertificate(was, now);
   }
@@ -108,7 +108,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
    * Returns help for keeping a listener. Declaring a client listener replaces the default client
    * listener.
    */
-  private static String helpToKeep(String name, NodeListeners was, NodeListeners now) {
+  private static String helpForKeepingListener(String name, NodeListeners was, NodeListeners now) {
     Opened gone = was.open().get(name);
     boolean isReplaced = !now.open().containsKey(name)
         && gone.external().isEmpty()
@@ -123,9 +123,9 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   private void compareCertificate(NodeListeners was, NodeListeners now) {
     Set<String> names = now.externalNames();
     names.removeAll(was.externalNames());
-    Set<String> secrets = after.certificates();
-    secrets.retainAll(before.certificates());
-    secrets.retainAll(after.secrets());
+    Set<String> secrets = after.certificateSecretNames();
+    secrets.retainAll(before.certificateSecretNames());
+    secrets.retainAll(after.missingSecretNames());
     if (!names.isEmpty() && !secrets.isEmpty()) {
       breaking.addStep(
           SECRET_NEEDED,

@@ -36,7 +36,7 @@ record NodeListeners(
    * @param protocol the security protocol
    * @param requiresCertificate whether clients need a certificate
    * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
-   * internal listener
+   *     internal listener
    */
   record Opened(int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
     @Override
@@ -73,7 +73,7 @@ record NodeListeners(
         open,
         node.listeners().stream()
             .filter(listener -> node.declared()
-                .explicit(listener.option("ssl.keystore.certificate.chain"))
+                .findExplicit(listener.prefixedPropertyName("ssl.keystore.certificate.chain"))
                 .isPresent())
             .map(NodeListener::name)
             .collect(Collectors.toSet()),
@@ -114,12 +114,12 @@ record NodeListeners(
   }
 
   /** Returns whether the named listener is identical on both nodes. */
-  boolean hasSame(String name, NodeListeners other) {
+  boolean hasSameListener(String name, NodeListeners other) {
     return Objects.equals(other.open.get(name), open.get(name));
   }
 
   /** Describes a listener for a message. */
-  String shown(String name) {
+  String describeListener(String name) {
     return "%s (%s)".formatted(name, open.get(name));
   }
 }

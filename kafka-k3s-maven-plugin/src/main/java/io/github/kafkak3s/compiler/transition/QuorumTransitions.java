@@ -24,7 +24,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * skip other findings about the cluster size, which would be misleading.
    */
   boolean compare() {
-    if (!canJoin()) {
+    if (!canNewControllersJoin()) {
       return breaking.add(
           QUORUM_CHANGE,
           ClusterFacts.place(before.nodes().values().iterator().next()),
@@ -32,7 +32,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
               + " which the running nodes do not have yet",
           "add tls in a separate commit, and the controllers once every pod has restarted");
     }
-    if (before.nodes().values().stream().anyMatch(DynamicQuorum::has)) {
+    if (before.nodes().values().stream().anyMatch(DynamicQuorum::isUsedBy)) {
       compareDynamic();
       return false;
     }
@@ -43,7 +43,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Returns false if controllers and TLS are added together. Existing nodes only restart with TLS
    * after the new controllers are ready.
    */
-  private boolean canJoin() {
+  private boolean canNewControllersJoin() {
     Set<String> present = before.nodes(Role.CONTROLLER).keySet();
     boolean isAdded = !present.containsAll(after.nodes(Role.CONTROLLER).keySet());
     return before.nodes().isEmpty() || !isAdded || !after.isSecured() || before.isSecured();
@@ -52,16 +52,16 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   private boolean compareStatic() {
     Set<String> now = new TreeSet<>();
     for (KafkaNode node : after.nodes().values()) {
-      node.voters().map(QuorumTransitions::voters).ifPresent(now::addAll);
+      node.voters().map(QuorumTransitions::votersWithoutPorts).ifPresent(now::addAll);
     }
     Optional<Voters> changed = before.nodes().values().stream()
         .flatMap(node -> node.voters().stream())
-        .filter(was -> !now.isEmpty() && !now.equals(voters(was)))
+        .filter(was -> !now.isEmpty() && !now.equals(votersWithoutPorts(was)))
         .findFirst();
     if (changed.isEmpty()) {
       return false;
     }
-    Set<String> gone = voters(changed.get());
+    Set<String> gone = votersWithoutPorts(changed.get());
     Set<String> added = new TreeSet<>(now);
     added.removeAll(gone);
     gone.removeAll(now);
@@ -71,7 +71,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         ("the voters of a static quorum change (%s): during the rolling restart, voters with "
                 + "different lists elect different leaders, and new ones with empty disks "
                 + "can erase the cluster")
-            .formatted(changes(added, gone)),
+            .formatted(describeVoterChanges(added, gone)),
         gone.isEmpty()
             ? nextStep(now.size(), added.size())
             : "keep the controllers as they are; add brokers in a separate pool");
@@ -84,7 +84,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   private String nextStep(int controllers, int added) {
     if (controllers % 2 == 0) {
       return "for more brokers, restore replicas%s and add the pool %s; for more controllers, run %s"
-          .formatted(firstNodeId(), brokerPool(added), controllers + 1);
+          .formatted(firstNodeIdHelp(), brokerPoolSnippet(added), controllers + 1);
     }
     if (after.isBefore(Threshold.QUORUM_UPGRADE)) {
       return "upgrade to Kafka 4.1 or later first: from then on, controllers can join a running"
@@ -103,7 +103,7 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Returns the part of the help text that tells the user to set {@code firstNodeId}. The field is
    * optional with a single pool, but required once a second pool is added.
    */
-  private String firstNodeId() {
+  private String firstNodeIdHelp() {
     return after.statefulSets().size() > 1
         ? ""
         : ", set firstNodeId: %s,"
@@ -117,12 +117,12 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
    * Returns a kafka.yaml snippet for a new broker pool, with unused node ids and the current disk
    * size.
    */
-  private String brokerPool(int replicas) {
+  private String brokerPoolSnippet(int replicas) {
     int highestId = after.nodes().values().stream()
         .flatMap(node -> node.nodeId().stream())
         .reduce(0, Math::max);
     String size = after.nodes(Role.BROKER).values().stream()
-        .flatMap(node -> ClusterFacts.claims(node.workload().object()).values().stream())
+        .flatMap(node -> ClusterFacts.pvcTemplatesOf(node.workload().object()).values().stream())
         .map(claim -> claim.textAt("spec", "resources", "requests", "storage"))
         .findFirst()
         .orElse("10Gi");
@@ -149,13 +149,13 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     int left = voters - gone.size();
     boolean hasMajority = left > voters / 2;
     List<String> pods = List.copyOf(gone.keySet());
-    String what = hasMajority ? removal(gone.values()) : "";
+    String what = hasMajority ? removeControllersCommand(gone.values()) : "";
     breaking.add(
         QUORUM_CHANGE,
         ClusterFacts.place(gone.get(pods.get(0))),
         "%s %s removed, but %s in the quorum as %s%s"
             .formatted(
-                BrokerTransitions.names(pods),
+                BrokerTransitions.joinAbbreviated(pods),
                 pods.size() == 1 ? "is" : "are",
                 pods.size() == 1 ? "stays" : "stay",
                 pods.size() == 1 ? "a voter that is down" : "voters that are down",
@@ -172,32 +172,32 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  private String removal(Collection<KafkaNode> gone) {
-    ToolCommands commands = ClusterFacts.tools(before, after);
+  private String removeControllersCommand(Collection<KafkaNode> gone) {
+    ToolCommands commands = ClusterFacts.toolCommandsFor(before, after);
     return "for id in %s; do %s $(%s | awk \"\\$1 == $id {print \\$2}\"); done"
         .formatted(
             gone.stream()
                 .flatMap(node -> node.nodeId().stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining(" ")),
-            commands.run(
+            commands.buildCommandLine(
                 "kafka-metadata-quorum",
                 "",
                 "remove-controller --controller-id $id --controller-directory-id"),
-            commands.run("kafka-metadata-quorum", "", "describe --replication"));
+            commands.buildCommandLine("kafka-metadata-quorum", "", "describe --replication"));
   }
 
   /**
    * Returns the voters as {@code id@host}. Ports are ignored, because they may change as long as
    * nodes stay reachable.
    */
-  private static Set<String> voters(Voters voters) {
+  private static Set<String> votersWithoutPorts(Voters voters) {
     return voters.voters().stream()
         .map(voter -> voter.id() + "@" + voter.host())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static String changes(Set<String> added, Set<String> gone) {
+  private static String describeVoterChanges(Set<String> added, Set<String> gone) {
     String plus = added.isEmpty() ? "" : "added " + String.join(", ", added);
     String minus = gone.isEmpty() ? "" : "removed " + String.join(", ", gone);
     return plus + (plus.isEmpty() || minus.isEmpty() ? "" : "; ") + minus;

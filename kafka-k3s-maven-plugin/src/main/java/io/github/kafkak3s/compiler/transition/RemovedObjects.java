@@ -38,7 +38,7 @@ final class RemovedObjects {
   void compare(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
     Map<String, K8sObject> gone = before.objects();
     gone.keySet().removeAll(after.objects().keySet());
-    Set<String> needed = after.secrets();
+    Set<String> needed = after.missingSecretNames();
     boolean hasPolicy = after.objects().values().stream().anyMatch(object -> object.is(POLICY));
     for (K8sObject object : gone.values()) {
       if (object.is(POLICY)) {
@@ -65,7 +65,7 @@ final class RemovedObjects {
   }
 
   /** Returns the command that deletes the removed objects, or an empty string if there are none. */
-  String command() {
+  String deleteCommand() {
     return byNamespace.entrySet().stream()
         .map(each -> "kubectl %sdelete %s"
             .formatted(

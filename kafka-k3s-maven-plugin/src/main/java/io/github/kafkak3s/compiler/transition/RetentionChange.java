@@ -28,30 +28,32 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
     if (before.nodes(Role.BROKER).isEmpty() || after.nodes(Role.BROKER).isEmpty()) {
       return;
     }
-    long bytes = bytes(before);
-    if (bytes(after) < bytes) {
+    long bytes = retentionBytesOf(before);
+    if (retentionBytesOf(after) < bytes) {
       report(
           BYTES,
           "each partition keeps at most %s bytes (was %s)"
-              .formatted(bytes(after), bytes == Long.MAX_VALUE ? "all" : bytes),
+              .formatted(retentionBytesOf(after), bytes == Long.MAX_VALUE ? "all" : bytes),
           bytes == Long.MAX_VALUE ? -1 : bytes);
     }
-    long millis = millis(before);
-    long now = millis(after);
+    long millis = retentionMillisOf(before);
+    long now = retentionMillisOf(after);
     if (now < millis) {
-      String option = unit(millis, now);
+      String option = chooseRetentionProperty(millis, now);
       long unit = UNITS.get(option);
       boolean isUnbounded = millis == Long.MAX_VALUE;
       report(
           option,
           "records are kept for %s %s (was %s)"
               .formatted(
-                  now / unit, name(option, now / unit), isUnbounded ? "forever" : millis / unit),
+                  now / unit,
+                  unitNameOf(option, now / unit),
+                  isUnbounded ? "forever" : millis / unit),
           isUnbounded ? -1 : millis / unit);
     }
   }
 
-  private static String name(String option, long count) {
+  private static String unitNameOf(String option, long count) {
     String unit = option.substring(option.lastIndexOf('.') + 1);
     return count == 1 && !unit.equals("ms") ? unit.substring(0, unit.length() - 1) : unit;
   }
@@ -60,9 +62,9 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
    * Returns the retention property whose unit expresses both durations exactly, preferring the
    * property set in the new bundle.
    */
-  private String unit(long was, long now) {
+  private String chooseRetentionProperty(long was, long now) {
     String written = TIMES.stream()
-        .filter(option -> after.setting(option).isPresent())
+        .filter(option -> after.explicitSetting(option).isPresent())
         .findFirst()
         .orElse("log.retention.hours");
     long unit = UNITS.get(written);
@@ -72,7 +74,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
 
   private void report(String option, String what, long was) {
     Place place = before
-        .setting(option)
+        .explicitSetting(option)
         .map(Fact::place)
         .orElseGet(() ->
             ClusterFacts.place(before.nodes(Role.BROKER).values().iterator().next()));
@@ -83,15 +85,15 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
         "set %s: %s in spec.config to keep it".formatted(option, was));
   }
 
-  private static long bytes(ClusterFacts facts) {
-    return number(facts, BYTES, 18).orElse(Long.MAX_VALUE);
+  private static long retentionBytesOf(ClusterFacts facts) {
+    return parseLimit(facts, BYTES, 18).orElse(Long.MAX_VALUE);
   }
 
-  private static long millis(ClusterFacts facts) {
+  private static long retentionMillisOf(ClusterFacts facts) {
     for (String option : TIMES) {
-      if (facts.setting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
+      if (facts.explicitSetting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
         // Treat longer numbers as unlimited, because they could overflow in milliseconds.
-        return number(facts, option, 12)
+        return parseLimit(facts, option, 12)
             .map(time -> time * UNITS.get(option))
             .orElse(Long.MAX_VALUE);
       }
@@ -103,8 +105,8 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
    * Returns the explicit limit or the release's default, which an upgrade can change. Empty if it
    * is missing, negative or not a number.
    */
-  private static Optional<Long> number(ClusterFacts facts, String option, int maxDigits) {
-    return Optional.of(facts.setting(option, facts.defaultOf(option)))
+  private static Optional<Long> parseLimit(ClusterFacts facts, String option, int maxDigits) {
+    return Optional.of(facts.explicitSetting(option, facts.defaultOf(option)))
         .filter(text -> text.matches("[0-9]{1," + maxDigits + "}"))
         .map(Long::valueOf);
   }

@@ -32,14 +32,15 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
     }
     Place place = ClusterFacts.place(brokers.get(gone.get(0)));
     List<String> undrained =
-        gone.stream().filter(pod -> !hasLine(before, "drain", pod)).toList();
-    int factor = Digits.number(before.setting("offsets.topic.replication.factor", ""), 4);
+        gone.stream().filter(pod -> !hasDesiredStateLine(before, "drain", pod)).toList();
+    int factor =
+        Digits.parseOrMinusOne(before.explicitSetting("offsets.topic.replication.factor", ""), 4);
     if (gone.size() == brokers.size()) {
       breaking.add(
           BROKER_REMOVED,
           place,
           "every broker is removed (%s), and with them every record: the new ones start with empty disks"
-              .formatted(BrokerTransitions.names(gone)),
+              .formatted(BrokerTransitions.joinAbbreviated(gone)),
           "keep the pool's name; or add the new pool next to it, drain the old brokers, and remove"
               + " them in a later commit (docs/scaling.md)");
     } else if (left.size() < factor) {
@@ -47,14 +48,14 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
           BROKER_REMOVED,
           place,
           "%s, but existing topics such as __consumer_offsets have %s replicas: they stay under-replicated, and partitions without another replica lose their records"
-              .formatted(leave(gone, brokers.size()), factor),
+              .formatted(describeLeavingBrokers(gone, brokers.size()), factor),
           "keep at least %s brokers".formatted(factor));
     } else if (!undrained.isEmpty()) {
       breaking.add(
           BROKER_REMOVED,
           place,
           "%s without being drained: partitions without another replica lose their records"
-              .formatted(leave(undrained, brokers.size())),
+              .formatted(describeLeavingBrokers(undrained, brokers.size())),
           "use two commits: first keep nodePools as it was and add drain: [%s] to spec; once status shows \"empty, safe to remove\", remove the pods from nodePools and drain"
               .formatted(String.join(", ", undrained)));
     } else {
@@ -64,17 +65,17 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
       breaking.addStep(
           BROKER_REMOVED,
           "push this only if status has shown %s as \"empty, safe to remove\""
-              .formatted(BrokerTransitions.names(gone)));
+              .formatted(BrokerTransitions.joinAbbreviated(gone)));
     }
   }
 
-  private static String leave(List<String> pods, int brokers) {
+  private static String describeLeavingBrokers(List<String> pods, int brokers) {
     return "%s of %s brokers %s (%s)"
         .formatted(
             pods.size(),
             brokers,
             pods.size() == 1 ? "leaves" : "leave",
-            BrokerTransitions.names(pods));
+            BrokerTransitions.joinAbbreviated(pods));
   }
 
   /**
@@ -82,35 +83,37 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
    * long before their replicas have been copied.
    */
   void announceMoves() {
-    List<String> added = podsWithNewLine("added");
-    List<String> drained = podsWithNewLine("drain");
+    List<String> added = podsWithNewDesiredStateLine("added");
+    List<String> drained = podsWithNewDesiredStateLine("drain");
     if (after.provisioned().containsKey("replicate *")
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
-      announce("the running cluster grows: first the new pods join it, then they get their share of"
-          + " the replicas, and the old pods restart if their config changes");
+      addWaitStep(
+          "the running cluster grows: first the new pods join it, then they get their share of"
+              + " the replicas, and the old pods restart if their config changes");
     } else if (!added.isEmpty()) {
-      announce("the provisioner moves a share of the existing replicas and leaders to "
-          + BrokerTransitions.names(added));
+      addWaitStep("the provisioner moves a share of the existing replicas and leaders to "
+          + BrokerTransitions.joinAbbreviated(added));
     }
     if (!drained.isEmpty()) {
-      announce("the provisioner moves the replicas of %s to the other brokers"
-          .formatted(BrokerTransitions.names(drained)));
+      addWaitStep("the provisioner moves the replicas of %s to the other brokers"
+          .formatted(BrokerTransitions.joinAbbreviated(drained)));
     }
   }
 
-  private void announce(String move) {
+  private void addWaitStep(String move) {
     breaking.addStep(
         ROLL, move + ". This waits until all is done: " + WAIT + breaking.environmentOption());
   }
 
-  private List<String> podsWithNewLine(String kind) {
+  private List<String> podsWithNewDesiredStateLine(String kind) {
     return after.nodes(Role.BROKER).keySet().stream()
-        .filter(pod -> hasLine(after, kind, pod) && !hasLine(before, kind, pod))
+        .filter(
+            pod -> hasDesiredStateLine(after, kind, pod) && !hasDesiredStateLine(before, kind, pod))
         .toList();
   }
 
   /** Returns whether the desired state has a line such as {@code drain 3} for a pod. */
-  private static boolean hasLine(ClusterFacts facts, String kind, String pod) {
+  private static boolean hasDesiredStateLine(ClusterFacts facts, String kind, String pod) {
     KafkaNode node = facts.nodes().get(pod);
     return node != null
         && node.nodeId().stream().anyMatch(id -> facts.provisioned().containsKey(kind + " " + id));

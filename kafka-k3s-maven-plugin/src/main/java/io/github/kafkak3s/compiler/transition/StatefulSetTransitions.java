@@ -31,7 +31,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
       if (now != null) {
         compareFields(name, was, now);
         compareClaims(name, was, now);
-        compareFiles(name, was, now);
+        compareLogDirectoriesAndUser(name, was, now);
         compareNodes(name, was, now);
       }
     });
@@ -39,8 +39,8 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
 
   private void compareFields(String name, K8sObject was, K8sObject now) {
     for (String field : List.of("selector", "serviceName", "podManagementPolicy")) {
-      if (!Transitions.same(was.node(), now.node(), "spec", field)) {
-        immutable(
+      if (!Transitions.haveEqualValuesAt(was.node(), now.node(), "spec", field)) {
+        reportImmutableChange(
             was,
             was.placeOf("spec", field),
             "spec.%s of StatefulSet %s changes".formatted(field, name));
@@ -49,10 +49,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
   }
 
   private void compareClaims(String name, K8sObject was, K8sObject now) {
-    Map<String, YamlMap> claims = ClusterFacts.claims(was);
-    Map<String, YamlMap> newClaims = ClusterFacts.claims(now);
+    Map<String, YamlMap> claims = ClusterFacts.pvcTemplatesOf(was);
+    Map<String, YamlMap> newClaims = ClusterFacts.pvcTemplatesOf(now);
     if (!List.copyOf(claims.keySet()).equals(List.copyOf(newClaims.keySet()))) {
-      immutable(
+      reportImmutableChange(
           was,
           was.placeOf("spec", "volumeClaimTemplates"),
           "the volumes of StatefulSet %s change (%s, now %s)"
@@ -67,8 +67,8 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
             "volume %s of StatefulSet %s is removed: the cluster loses the data on it"
                 .formatted(claim, name),
             "restore it");
-      } else if (!Transitions.same(old, newClaims.get(claim), "metadata")
-          || !Transitions.same(old, newClaims.get(claim), "spec")) {
+      } else if (!Transitions.haveEqualValuesAt(old, newClaims.get(claim), "metadata")
+          || !Transitions.haveEqualValuesAt(old, newClaims.get(claim), "spec")) {
         compareClaim(was, old, newClaims.get(claim));
       }
     });
@@ -78,11 +78,13 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * Reports a changed log directory or user id. Kafka exits if its data is in another directory or
    * is not writable.
    */
-  private void compareFiles(String name, K8sObject was, K8sObject now) {
-    List<Fact> directories = directories(before, name);
-    List<Fact> newDirectories = directories(after, name);
+  private void compareLogDirectoriesAndUser(String name, K8sObject was, K8sObject now) {
+    List<Fact> directories = logDirectoriesOf(before, name);
+    List<Fact> newDirectories = logDirectoriesOf(after, name);
     boolean isMoved = directories.size() == newDirectories.size()
-        && ClusterFacts.claims(was).keySet().equals(ClusterFacts.claims(now).keySet());
+        && ClusterFacts.pvcTemplatesOf(was)
+            .keySet()
+            .equals(ClusterFacts.pvcTemplatesOf(now).keySet());
     for (int i = 0; isMoved && i < directories.size(); i++) {
       String directory = directories.get(i).text();
       String newDirectory = newDirectories.get(i).text();
@@ -110,11 +112,11 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
 
   /** Returns whether any volume is node-local. Such volumes also keep their file ownership. */
   private boolean isNodeLocal(K8sObject set) {
-    return ClusterFacts.claims(set).values().stream()
+    return ClusterFacts.pvcTemplatesOf(set).values().stream()
         .anyMatch(claim -> before.storageClass(claim).isNodeLocal());
   }
 
-  private static List<Fact> directories(ClusterFacts facts, String set) {
+  private static List<Fact> logDirectoriesOf(ClusterFacts facts, String set) {
     KafkaNode first = facts.nodes().get(set + "-0");
     return first == null
         ? List.of()
@@ -142,9 +144,9 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
           "claim %s of StatefulSet %s shrinks from %s to %s: a claim cannot shrink"
               .formatted(claim, set.name(), size, newSize),
           "restore the size");
-      addReplacement(set);
+      addRecreateStep(set);
     } else if (size.equals(newSize)) {
-      immutable(
+      reportImmutableChange(
           set,
           was.place(),
           "the claim template %s of StatefulSet %s changes".formatted(claim, set.name()));
@@ -154,20 +156,20 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
       if (before.storageClass(was).isNodeLocal()) {
         reportLocalResize(set, was, change);
       } else {
-        immutable(set, was.place(), change);
+        reportImmutableChange(set, was.place(), change);
         breaking.addStep(
             IMMUTABLE_CHANGE,
             "enlarge the existing claims, if storage class %s can expand volumes; if it cannot, restore the size: log.retention.bytes follows it, and the old volumes would fill up"
                 .formatted(oldClass),
             "for pod in %s; do kubectl -n %s patch pvc %s-$pod -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}}'; done"
-                .formatted(pods(set), set.namespace(), claim, newSize));
+                .formatted(joinPodNames(set), set.namespace(), claim, newSize));
       }
     }
   }
 
   /** Reports a changed storage class, which takes effect only when a pod's PVCs are replaced. */
   private void reportClassChange(K8sObject set, Place place, String message) {
-    String replacePvcs = onlyCopy(set)
+    String replacePvcs = describeUnreplicatedData(set)
         .map(copy ->
             "keep the PVCs of %s, which hold the only copy of %s. Add Kafka nodes before you replace them (docs/scaling.md)"
                 .formatted(set.name(), copy))
@@ -176,7 +178,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
                 .formatted(set.name()));
     breaking.add(
         STORAGE_SHRINK, place, message, "restore the class, or accept it and " + replacePvcs);
-    addReplacement(set);
+    addRecreateStep(set);
     breaking.addStep(STORAGE_SHRINK, "then " + replacePvcs);
   }
 
@@ -184,7 +186,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
    * Describes the data that exists only on a StatefulSet's PVCs, regardless of replication factors.
    * Returns empty unless the StatefulSet has the only broker or the only controller.
    */
-  private Optional<String> onlyCopy(K8sObject set) {
+  private Optional<String> describeUnreplicatedData(K8sObject set) {
     if (isOnlyNode(Role.BROKER, set)) {
       return Optional.of("every record");
     }
@@ -199,8 +201,8 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
 
   /** Reports a larger size for node-local volumes, which cannot be expanded. */
   private void reportLocalResize(K8sObject set, YamlMap claim, String change) {
-    String retention = before.setting(RETENTION_BYTES, "-1");
-    String newRetention = after.setting(RETENTION_BYTES, "-1");
+    String retention = before.explicitSetting(RETENTION_BYTES, "-1");
+    String newRetention = after.explicitSetting(RETENTION_BYTES, "-1");
     String effect = "storage class %s enlarges no existing volume"
         .formatted(claim.textAt("spec", "storageClassName"));
     if (!retention.equals(newRetention)) {
@@ -217,11 +219,11 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         IMMUTABLE_CHANGE,
         "before the push, check the free space on the Kubernetes nodes of %s: %s"
             .formatted(set.name(), effect));
-    addReplacement(set);
+    addRecreateStep(set);
   }
 
   /** Returns the pod names of a StatefulSet, separated by spaces. */
-  private String pods(K8sObject set) {
+  private String joinPodNames(K8sObject set) {
     return before.nodes().keySet().stream()
         .filter(pod -> pod.substring(0, pod.lastIndexOf('-')).equals(set.name()))
         .collect(Collectors.joining(" "));
@@ -233,29 +235,29 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
         .orElse(false);
   }
 
-  private void immutable(K8sObject set, Place place, String what) {
+  private void reportImmutableChange(K8sObject set, Place place, String what) {
     breaking.add(
         IMMUTABLE_CHANGE,
         place,
         what + ", which the API server rejects: the sync will fail",
         "restore it, or push it, then delete the StatefulSet without its pods and sync again: "
-            + replacement(set));
-    addReplacement(set);
+            + orphanDeleteCommand(set));
+    addRecreateStep(set);
   }
 
   /**
    * Adds the manual step that deletes and recreates a StatefulSet. The step must follow the Git
    * push, or Argo CD or Flux would restore the old StatefulSet.
    */
-  private void addReplacement(K8sObject set) {
+  private void addRecreateStep(K8sObject set) {
     breaking.addStep(
         IMMUTABLE_CHANGE,
         "after the push, delete StatefulSet %s without its pods, and sync again: until then the API server rejects it, and with Argo CD a pod that restarts gets the new configuration with its old volumes"
             .formatted(set.name()),
-        replacement(set));
+        orphanDeleteCommand(set));
   }
 
-  private static String replacement(K8sObject set) {
+  private static String orphanDeleteCommand(K8sObject set) {
     return "kubectl -n %s delete statefulset %s --cascade=orphan"
         .formatted(set.namespace(), set.name());
   }
@@ -281,7 +283,7 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     if (pod == null) {
       return new TreeSet<>();
     }
-    Map<String, String> labels = K8sObject.texts(pod.at("nodeSelector"));
+    Map<String, String> labels = K8sObject.toStringMap(pod.at("nodeSelector"));
     for (YamlNode term : pod.itemsAt(
         "affinity",
         "nodeAffinity",

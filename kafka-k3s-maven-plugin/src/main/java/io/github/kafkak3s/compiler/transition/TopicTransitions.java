@@ -43,12 +43,12 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
               + " that moment: "
               + String.join(", ", reordered));
     }
-    drop(TOPIC, TOPIC_DROPPED, "stays in the cluster with all its records");
-    drop(USER, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
+    reportUndeclared(TOPIC, TOPIC_DROPPED, "stays in the cluster with all its records");
+    reportUndeclared(USER, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
   }
 
   /** Reports all topics or all users that were removed from kafka.yaml in one finding. */
-  private void drop(String kind, Rule rule, String consequence) {
+  private void reportUndeclared(String kind, Rule rule, String consequence) {
     Map<String, Fact> dropped = new TreeMap<>();
     before.provisioned().forEach((key, was) -> {
       if (key.startsWith(kind) && !isAbsent(was) && !after.provisioned().containsKey(key)) {
@@ -60,7 +60,10 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
           rule,
           dropped.values().iterator().next().place(),
           "%sremoved from kafka.yaml (%s): each %s"
-              .formatted(kind, BrokerTransitions.names(List.copyOf(dropped.keySet())), consequence),
+              .formatted(
+                  kind,
+                  BrokerTransitions.joinAbbreviated(List.copyOf(dropped.keySet())),
+                  consequence),
           "set state: absent to delete it");
     }
   }
@@ -70,8 +73,8 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
   }
 
   private void compare(String name, Fact was, Fact now, List<String> reordered) {
-    OptionalInt partitions = number(was, "partitions");
-    OptionalInt fewer = number(now, "partitions");
+    OptionalInt partitions = parseTopicSetting(was, "partitions");
+    OptionalInt fewer = parseTopicSetting(now, "partitions");
     if (partitions.isPresent() && fewer.isPresent() && fewer.getAsInt() < partitions.getAsInt()) {
       breaking.add(
           PARTITIONS_DECREASED,
@@ -81,13 +84,14 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
           "set partitions: %s, or declare a topic with another name and copy the records"
               .formatted(partitions.getAsInt()));
     }
-    int present = partitions.orElse(newTopics(before));
+    int present = partitions.orElse(defaultPartitionCount(before));
     if (fewer.orElse(0) > present) {
-      compareMore(name, present, fewer.getAsInt(), was, now).ifPresent(reordered::add);
+      checkPartitionIncrease(name, present, fewer.getAsInt(), was, now).ifPresent(reordered::add);
     }
-    int replicas = number(was, "replicas")
-        .orElse(Digits.number(before.setting("default.replication.factor", ""), 4));
-    int lower = number(now, "replicas").orElse(replicas);
+    int replicas = parseTopicSetting(was, "replicas")
+        .orElse(
+            Digits.parseOrMinusOne(before.explicitSetting("default.replication.factor", ""), 4));
+    int lower = parseTopicSetting(now, "replicas").orElse(replicas);
     if (lower < replicas) {
       breaking.add(
           REPLICATION_CHANGED,
@@ -109,7 +113,8 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
    * this method reports a finding. For other topics, it returns a description for the manual step
    * that warns about record order.
    */
-  private Optional<String> compareMore(String name, int partitions, int more, Fact was, Fact now) {
+  private Optional<String> checkPartitionIncrease(
+      String name, int partitions, int more, Fact was, Fact now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {
       return Optional.of("%s (%s to %s)".formatted(name, partitions, more));
     }
@@ -123,18 +128,18 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     return Optional.empty();
   }
 
-  private static int newTopics(ClusterFacts cluster) {
-    int partitions = Digits.number(cluster.setting("num.partitions", ""), 9);
+  private static int defaultPartitionCount(ClusterFacts cluster) {
+    int partitions = Digits.parseOrMinusOne(cluster.explicitSetting("num.partitions", ""), 9);
     return partitions < 0 ? 1 : partitions;
   }
 
   private static boolean isCompacted(Fact topic, ClusterFacts cluster) {
     Matcher own = POLICY.matcher(topic.text());
-    String policy = own.find() ? own.group(1) : cluster.setting("log.cleanup.policy", "");
+    String policy = own.find() ? own.group(1) : cluster.explicitSetting("log.cleanup.policy", "");
     return policy.contains("compact");
   }
 
-  private static OptionalInt number(Fact topic, String option) {
+  private static OptionalInt parseTopicSetting(Fact topic, String option) {
     Matcher matcher =
         Pattern.compile("(?:^| )" + option + "=([0-9]{1,9})(?: |$)").matcher(topic.text());
     return matcher.find()

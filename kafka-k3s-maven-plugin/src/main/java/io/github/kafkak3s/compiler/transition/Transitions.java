@@ -87,8 +87,8 @@ public final class Transitions {
       if (!transitions.breaking.steps().isEmpty()) {
         steps.put(directory, transitions.breaking.steps());
       }
-      if (!transitions.removed.command().isEmpty()) {
-        deletions.put(directory, transitions.removed.command());
+      if (!transitions.removed.deleteCommand().isEmpty()) {
+        deletions.put(directory, transitions.removed.deleteCommand());
       }
       if (!transitions.breaking.newlyAccepted().isEmpty()) {
         news.put(directory, String.join(" ", transitions.breaking.newlyAccepted()));
@@ -100,25 +100,25 @@ public final class Transitions {
   /** Compares one bundle, and returns whether its cluster was already committed. */
   private boolean compare(Bundle bundle, Set<String> present) {
     String name = committed.name(bundle.directory());
-    Map<String, String> files = committed.files(bundle.directory(), findings);
+    Map<String, String> files = committed.readGeneratedFiles(bundle.directory(), findings);
     if (files.isEmpty()) {
-      List<String> former = committed.former(present);
+      List<String> former = committed.obsoleteDirectories(present);
       if (former.isEmpty() && !mentionsSecrets(bundle)) {
         return false;
       }
       ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
       boolean isOnlyOne =
-          present.size() == 1 && after.identity().endsWith("/" + bundle.directory());
+          present.size() == 1 && after.namespacedClusterName().endsWith("/" + bundle.directory());
       boolean hasMoved = compareWithFormer(former, after, isOnlyOne);
       if (!hasMoved) {
-        addSecrets("", Set.of(), after);
+        addCreateSecretsSteps("", Set.of(), after);
       }
       return hasMoved;
     }
     boolean isSame = true;
     if (!files.equals(bundle.files())) {
       ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
-      for (Map<String, String> side : sides(files)) {
+      for (Map<String, String> side : splitMergeConflictSides(files)) {
         isSame &= compare(ClusterFacts.of(side, name, catalogues, findings), after);
       }
     }
@@ -139,8 +139,8 @@ public final class Transitions {
    * @param when "before the push" for a running cluster, whose rolling update would otherwise
    *     stall; empty for a new cluster, whose namespace does not exist yet
    */
-  private void addSecrets(String when, Set<String> known, ClusterFacts after) {
-    Set<String> secrets = new TreeSet<>(after.secrets());
+  private void addCreateSecretsSteps(String when, Set<String> known, ClusterFacts after) {
+    Set<String> secrets = new TreeSet<>(after.missingSecretNames());
     secrets.removeAll(known);
     // Listener certificates are issued externally; the secrets goal does not write them.
     Set<String> issued = after.listenerCertificates();
@@ -152,7 +152,7 @@ public final class Transitions {
           "%screate the Secret %s with the certificate of its listener, unless it exists"
               .formatted(when, secret),
           "kubectl -n %s create secret tls %s --cert=tls.crt --key=tls.key"
-              .formatted(after.identity().replaceFirst("/.*", ""), secret));
+              .formatted(after.namespacedClusterName().replaceFirst("/.*", ""), secret));
     }
     if (!secrets.isEmpty()) {
       breaking.addStep(new ManualStep(
@@ -165,11 +165,11 @@ public final class Transitions {
   }
 
   /** Returns both sides of any merge conflicts, since either side may be running. */
-  private static List<Map<String, String>> sides(Map<String, String> committed) {
+  private static List<Map<String, String>> splitMergeConflictSides(Map<String, String> committed) {
     Map<String, String> ours = new TreeMap<>();
     Map<String, String> theirs = new TreeMap<>();
     committed.forEach((file, text) -> {
-      List<String> sides = MergeConflicts.sides(text);
+      List<String> sides = MergeConflicts.splitIntoSides(text);
       ours.put(file, sides.get(0));
       theirs.put(file, sides.get(sides.size() - 1));
     });
@@ -187,14 +187,15 @@ public final class Transitions {
       List<String> directories, ClusterFacts after, boolean isOnlyOne) {
     Optional<ClusterFacts> other = Optional.empty();
     for (String directory : directories) {
-      Map<String, String> files = committed.files(directory, findings);
+      Map<String, String> files = committed.readGeneratedFiles(directory, findings);
       if (!files.isEmpty()) {
         ClusterFacts before =
             ClusterFacts.of(files, committed.name(directory), catalogues, findings);
-        if (before.identity().equals(after.identity())) {
+        if (before.namespacedClusterName().equals(after.namespacedClusterName())) {
           breaking.addStep(
               BROKER_REMOVED,
-              MOVED.formatted(committed.name(directory), certificate(directory, after)),
+              MOVED.formatted(
+                  committed.name(directory), moveCaCertificateInstruction(directory, after)),
               EXPLAIN);
           return compare(before, after);
         }
@@ -205,31 +206,33 @@ public final class Transitions {
   }
 
   /** Returns the instruction to move the public CA certificate, if the old directory has one. */
-  private String certificate(String former, ClusterFacts after) {
-    String name = after.identity().replaceFirst(".*/", "") + "-ca.crt";
-    return committed.has(former, name) ? "move " + name + " here, " : "";
+  private String moveCaCertificateInstruction(String former, ClusterFacts after) {
+    String name = after.namespacedClusterName().replaceFirst(".*/", "") + "-ca.crt";
+    return committed.hasFile(former, name) ? "move " + name + " here, " : "";
   }
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
   private boolean compare(ClusterFacts before, ClusterFacts after) {
-    breaking.accept(AcceptedChanges.between(before.accepted(), after.accepted()));
-    if (!before.identity().isEmpty() && !before.identity().equals(after.identity())) {
+    breaking.markAcceptedInManifests(
+        AcceptedChanges.newlyAcceptedIds(before.acceptedRuleIds(), after.acceptedRuleIds()));
+    if (!before.namespacedClusterName().isEmpty()
+        && !before.namespacedClusterName().equals(after.namespacedClusterName())) {
       breaking.add(
           BROKER_REMOVED,
           before.statefulSets().values().iterator().next().place(),
           "cluster %s becomes %s: this is a new cluster with empty disks, and every record stays behind"
-              .formatted(before.identity(), after.identity()),
+              .formatted(before.namespacedClusterName(), after.namespacedClusterName()),
           "restore name and namespace under metadata; a second cluster needs its own kafka.yaml"
               + " and outputDirectory");
-      addSecrets("", Set.of(), after);
+      addCreateSecretsSteps("", Set.of(), after);
       return false;
     }
     compareClusterId(before, after);
     before.nodes().forEach((pod, node) -> {
-      Optional<Fact> was = node.idOption().map(ClusterFacts::fact);
+      Optional<Fact> was = node.idOption().map(ClusterFacts::toFact);
       Optional<Fact> now = Optional.ofNullable(after.nodes().get(pod))
           .flatMap(KafkaNode::idOption)
-          .map(ClusterFacts::fact);
+          .map(ClusterFacts::toFact);
       if (was.isPresent()
           && now.isPresent()
           && !now.get().text().equals(was.get().text())) {
@@ -257,7 +260,7 @@ public final class Transitions {
       new ListenerTransitions(before, after, breaking).compare();
     }
     new TopicTransitions(before, after, breaking).compare();
-    addSecrets("before the push, ", before.secrets(), after);
+    addCreateSecretsSteps("before the push, ", before.missingSecretNames(), after);
     removed.compare(before, after, breaking);
     if (!cannotGrow) {
       scaling.announceMoves();
@@ -272,14 +275,14 @@ public final class Transitions {
    */
   private void compareJobs(ClusterFacts before, ClusterFacts after) {
     boolean isChanged = !before.provisioned().isEmpty()
-        && !texts(before.provisioned()).equals(texts(after.provisioned()));
+        && !withoutLocations(before.provisioned()).equals(withoutLocations(after.provisioned()));
     boolean mayHaveJob = Stream.of(before, after)
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.is("Job"))
         && after.statefulSets().values().stream()
             .anyMatch(set -> set.annotations().getOrDefault(DEFAULTS, "1").matches("[123]"));
     if (isChanged && mayHaveJob) {
-      String[] identity = after.identity().split("/", 2);
+      String[] identity = after.namespacedClusterName().split("/", 2);
       breaking.addStep(
           ROLL,
           "with kubectl apply, delete the Job that applied topics and users before, if it is still there: after a revert it would not run again. kubectl -n %s delete job -l kafka-k3s/cluster=%s"
@@ -287,7 +290,7 @@ public final class Transitions {
     }
   }
 
-  private static Map<String, String> texts(Map<String, Fact> facts) {
+  private static Map<String, String> withoutLocations(Map<String, Fact> facts) {
     Map<String, String> texts = new TreeMap<>();
     facts.forEach((key, fact) -> texts.put(key, fact.text()));
     return texts;
@@ -332,7 +335,7 @@ public final class Transitions {
   }
 
   /** Returns whether two objects have equal values at a path, or both have none. */
-  static boolean same(YamlNode before, YamlNode after, String... path) {
+  static boolean haveEqualValuesAt(YamlNode before, YamlNode after, String... path) {
     YamlNode was = before.at(path);
     YamlNode now = after.at(path);
     return was == null || now == null

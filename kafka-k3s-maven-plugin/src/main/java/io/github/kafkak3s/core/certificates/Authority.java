@@ -77,12 +77,12 @@ public final class Authority {
   }
 
   /** Creates a CA for a test run. The CA and its certificates are valid for one day. */
-  public static Authority ofTests(KeyKind kind) throws GeneralSecurityException {
+  public static Authority createForTests(KeyKind kind) throws GeneralSecurityException {
     return create(kind, TEST_CA, DAY, DAY);
   }
 
   /** Creates a CA for a cluster. The CA is valid for 30 years, and its certificates for 10. */
-  public static Authority lasting(String cluster) throws GeneralSecurityException {
+  public static Authority createForCluster(String cluster) throws GeneralSecurityException {
     X500Principal name = new X500Principal("CN=" + cluster + " CA");
     return create(KeyKind.EC, name, CA_LIFETIME, CERTIFICATE_LIFETIME);
   }
@@ -137,7 +137,7 @@ public final class Authority {
   }
 
   /** Creates an unrelated CA with the same name and key type, to test that it is not trusted. */
-  public Authority another() throws GeneralSecurityException {
+  public Authority createUnrelatedCaWithSameName() throws GeneralSecurityException {
     return create(kind, certificate.getSubjectX500Principal(), lifetime, lifetime);
   }
 

@@ -57,9 +57,10 @@ record CertificateRequest(
   /** Returns a self-signed CA certificate. */
   X509Certificate selfSign(PrivateKey privateKey) throws GeneralSecurityException {
     List<Extension> extensions = List.of(
-        extension(Extension.basicConstraints, true, new BasicConstraints(true)),
-        extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
-    return sign(subject, keyId(key), privateKey, extensions);
+        createExtension(Extension.basicConstraints, true, new BasicConstraints(true)),
+        createExtension(
+            Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
+    return sign(subject, computeKeyId(key), privateKey, extensions);
   }
 
   /**
@@ -79,12 +80,13 @@ record CertificateRequest(
         ? new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}
         : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
     List<Extension> extensions = new ArrayList<>();
-    extensions.add(extension(Extension.keyUsage, true, new KeyUsage(usage)));
-    extensions.add(extension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)));
+    extensions.add(createExtension(Extension.keyUsage, true, new KeyUsage(usage)));
+    extensions.add(
+        createExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)));
     if (isServer) {
       // If the subject is empty, the SAN extension must be critical (RFC 5280, 4.2.1.6).
       boolean isCritical = subject.getName().isEmpty();
-      extensions.add(extension(
+      extensions.add(createExtension(
           Extension.subjectAlternativeName, isCritical, alternativeNames(names, addresses)));
     }
     X509Certificate issuer = ca.chain().get(0);
@@ -109,7 +111,7 @@ record CertificateRequest(
       for (Extension extension : extensions) {
         builder.addExtension(extension);
       }
-      builder.addExtension(Extension.subjectKeyIdentifier, false, keyId(key));
+      builder.addExtension(Extension.subjectKeyIdentifier, false, computeKeyId(key));
       builder.addExtension(
           Extension.authorityKeyIdentifier,
           false,
@@ -146,14 +148,14 @@ record CertificateRequest(
   private static SubjectKeyIdentifier keyIdOf(X509Certificate ca) throws GeneralSecurityException {
     SubjectKeyIdentifier declared =
         SubjectKeyIdentifier.fromExtensions(new JcaX509CertificateHolder(ca).getExtensions());
-    return declared == null ? keyId(ca.getPublicKey()) : declared;
+    return declared == null ? computeKeyId(ca.getPublicKey()) : declared;
   }
 
-  private static SubjectKeyIdentifier keyId(PublicKey key) throws GeneralSecurityException {
+  private static SubjectKeyIdentifier computeKeyId(PublicKey key) throws GeneralSecurityException {
     return new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
   }
 
-  private static Extension extension(
+  private static Extension createExtension(
       ASN1ObjectIdentifier id, boolean isCritical, ASN1Encodable value)
       throws GeneralSecurityException {
     try {

@@ -43,11 +43,11 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
   /** Returns the key in PEM (PKCS #8), encrypted if a password is given. */
   public String keyPem(Optional<String> password) throws GeneralSecurityException {
     return password.isEmpty()
-        ? pem("PRIVATE KEY", key.getEncoded())
-        : pem("ENCRYPTED PRIVATE KEY", encrypted(password.get()));
+        ? toPem("PRIVATE KEY", key.getEncoded())
+        : toPem("ENCRYPTED PRIVATE KEY", encryptKey(password.get()));
   }
 
-  private byte[] encrypted(String password) throws GeneralSecurityException {
+  private byte[] encryptKey(String password) throws GeneralSecurityException {
     byte[] salt = new byte[SALT];
     new SecureRandom().nextBytes(salt);
     Cipher cipher = Cipher.getInstance(ENCRYPTION);
@@ -68,13 +68,13 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
   public String chainPem() throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (X509Certificate certificate : chain) {
-      text.append(pem(certificate));
+      text.append(toPem(certificate));
     }
     return text.toString();
   }
 
   /** Returns the {@code ssl.keystore.*} properties of a client with this identity. */
-  public Map<String, String> options() throws GeneralSecurityException {
+  public Map<String, String> keystoreProperties() throws GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("ssl.keystore.type", "PEM");
     options.put("ssl.keystore.certificate.chain", chainPem());
@@ -87,15 +87,15 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
       throws GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("ssl.truststore.type", "PEM");
-    options.put("ssl.truststore.certificates", pem(authority));
+    options.put("ssl.truststore.certificates", toPem(authority));
     return options;
   }
 
   /** Returns a PKCS #12 keystore. The password protects both the keystore and the key. */
-  public byte[] store(String password) throws GeneralSecurityException {
+  public byte[] toPkcs12Keystore(String password) throws GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setKeyEntry("key", key, password.toCharArray(), chain.toArray(Certificate[]::new));
-    return bytes(store, password);
+    return serializeKeystore(store, password);
   }
 
   /** Returns a PKCS #12 truststore that contains the given CA certificate. */
@@ -103,11 +103,12 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
       throws GeneralSecurityException {
     KeyStore store = emptyStore();
     store.setCertificateEntry("ca", authority);
-    return bytes(store, password);
+    return serializeKeystore(store, password);
   }
 
   /** Parses all certificates in a PEM text. */
-  public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
+  public static List<X509Certificate> parseCertificates(String pem)
+      throws GeneralSecurityException {
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
         .stream()
@@ -116,11 +117,11 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /** Returns a certificate in PEM. */
-  public static String pem(X509Certificate certificate) throws GeneralSecurityException {
-    return pem("CERTIFICATE", certificate.getEncoded());
+  public static String toPem(X509Certificate certificate) throws GeneralSecurityException {
+    return toPem("CERTIFICATE", certificate.getEncoded());
   }
 
-  private static String pem(String type, byte[] content) {
+  private static String toPem(String type, byte[] content) {
     byte[] newline = {'\n'};
     return "-----BEGIN " + type + "-----\n"
         + Base64.getMimeEncoder(64, newline).encodeToString(content)
@@ -137,7 +138,8 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return store;
   }
 
-  private static byte[] bytes(KeyStore store, String password) throws GeneralSecurityException {
+  private static byte[] serializeKeystore(KeyStore store, String password)
+      throws GeneralSecurityException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       store.store(out, password.toCharArray());

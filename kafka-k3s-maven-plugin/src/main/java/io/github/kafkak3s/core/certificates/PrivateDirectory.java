@@ -18,10 +18,10 @@ public final class PrivateDirectory {
   }
 
   /** Creates the directory and its parents if needed, and adds a .gitignore for all its files. */
-  public static PrivateDirectory at(Path path) throws IOException {
+  public static PrivateDirectory openOrCreate(Path path) throws IOException {
     Files.createDirectories(path.getParent());
     if (!Files.isDirectory(path)) {
-      Files.createDirectory(path, permissions(path, "rwx------"));
+      Files.createDirectory(path, permissionAttributes(path, "rwx------"));
     }
     PrivateDirectory directory = new PrivateDirectory(path);
     if (!Files.exists(directory.file(".gitignore"))) {
@@ -55,7 +55,7 @@ public final class PrivateDirectory {
     Path temporary = file("." + name + ".new");
     Files.deleteIfExists(temporary);
     try {
-      Files.createFile(temporary, permissions(temporary, "rw-------"));
+      Files.createFile(temporary, permissionAttributes(temporary, "rw-------"));
       Files.write(temporary, content, StandardOpenOption.WRITE);
       Files.move(temporary, file(name), options);
     } finally {
@@ -63,7 +63,7 @@ public final class PrivateDirectory {
     }
   }
 
-  private static FileAttribute<?>[] permissions(Path path, String permissions) {
+  private static FileAttribute<?>[] permissionAttributes(Path path, String permissions) {
     boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
     return isPosix
         ? new FileAttribute<?>[] {

@@ -8,7 +8,7 @@ package io.github.kafkak3s.core.diagnostics;
  */
 public record CountedText(String text, Runnable step) implements CharSequence {
   /** Returns a string that throws {@link IllegalArgumentException} after {@code maxSteps} reads. */
-  public static CountedText limited(String text, int maxSteps) {
+  public static CountedText withReadLimit(String text, int maxSteps) {
     int[] steps = {0};
     return new CountedText(text, () -> {
       if (++steps[0] > maxSteps) {

@@ -7,12 +7,14 @@ public final class Digits {
   /**
    * Parses a number of at most {@code most} digits, or returns -1 if the text is not such a number.
    */
-  public static int number(String text, int most) {
-    return !text.isEmpty() && text.length() <= most && only(text) ? Integer.parseInt(text) : -1;
+  public static int parseOrMinusOne(String text, int most) {
+    return !text.isEmpty() && text.length() <= most && containsOnlyDigits(text)
+        ? Integer.parseInt(text)
+        : -1;
   }
 
   /** Returns whether the text contains only ASCII digits; true for an empty string. */
-  public static boolean only(String text) {
+  public static boolean containsOnlyDigits(String text) {
     return text.chars().allMatch(c -> c >= '0' && c <= '9');
   }
 }

@@ -24,11 +24,11 @@ public record EnvironmentAdvice(String file, List<String> environments) {
 
   /** Returns whether a finding is in a line shared by several environments. */
   public boolean isShared(Finding finding) {
-    return isAbout(finding) && !finding.place().pointer().startsWith(OWN);
+    return isInMultiEnvironmentFile(finding) && !finding.place().pointer().startsWith(OWN);
   }
 
   /** Returns whether a finding points into a kafka.yaml that has several environments. */
-  public boolean isAbout(Finding finding) {
+  public boolean isInMultiEnvironmentFile(Finding finding) {
     return environments.size() > 1
         && finding.place().file().equals(file)
         && !finding.place().pointer().isEmpty();
@@ -41,12 +41,12 @@ public record EnvironmentAdvice(String file, List<String> environments) {
    * @param affected the affected environments; may be truncated
    * @param count the total number of affected environments
    */
-  public Finding of(Finding finding, Collection<String> affected, int count) {
-    if (!isAbout(finding) || count >= environments.size()) {
+  public Finding limitHelpToEnvironments(Finding finding, Collection<String> affected, int count) {
+    if (!isInMultiEnvironmentFile(finding) || count >= environments.size()) {
       return finding;
     }
     String target = count > 1
-        ? names(List.copyOf(affected), count) + " below environments"
+        ? joinNames(List.copyOf(affected), count) + " below environments"
         : "environments." + affected.iterator().next();
     if (!isShared(finding)) {
       // Name the environment in the help, because the help may refer to inherited fields that other
@@ -58,21 +58,21 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     List<String> others =
         environments.stream().filter(name -> !affected.contains(name)).toList();
     String help = "change %s, since %s also applies to %s"
-        .formatted(target, field(finding), names(others, environments.size() - count));
+        .formatted(target, fieldPathOf(finding), joinNames(others, environments.size() - count));
     return finding
         .withHelp(finding.help().isEmpty() ? help : help + ": " + finding.help())
         .withFix(Optional.empty())
-        .inSharedLine();
+        .markedAsInSharedLine();
   }
 
   /** Returns the dotted path of the finding's field, such as {@code spec.topics.orders}. */
-  private static String field(Finding finding) {
+  private static String fieldPathOf(Finding finding) {
     String pointer = finding.place().pointer();
     return pointer.substring(1).replace('/', '.').replace("~1", "/").replace("~0", "~");
   }
 
   /** Joins names for a message, with {@code …} if some of the {@code count} names are omitted. */
-  public static String names(List<String> names, int count) {
+  public static String joinNames(List<String> names, int count) {
     if (count == 2 && names.size() == 2) {
       return names.get(0) + " and " + names.get(1);
     }

@@ -80,19 +80,19 @@ public record Finding(
   /** Returns the message as one line of visible characters. */
   @Override
   public String message() {
-    return Texts.visible(message);
+    return Texts.escapeInvisible(message);
   }
 
   /** Returns the consequence as one line of visible characters. */
   @Override
   public String consequence() {
-    return Texts.visible(consequence);
+    return Texts.escapeInvisible(consequence);
   }
 
   /** Returns the help as one line of visible characters. */
   @Override
   public String help() {
-    return Texts.visible(help);
+    return Texts.escapeInvisible(help);
   }
 
   public Finding withSeverity(Severity other) {
@@ -146,7 +146,7 @@ public record Finding(
   }
 
   /** Returns a copy with the given location and related locations. */
-  public Finding at(Place other, List<Related> others) {
+  public Finding withLocations(Place other, List<Related> others) {
     return new Finding(
         rule,
         severity,
@@ -231,7 +231,7 @@ public record Finding(
   }
 
   /** Returns a copy for which {@link #isInSharedLine} is true. */
-  Finding inSharedLine() {
+  Finding markedAsInSharedLine() {
     return new Finding(
         rule,
         severity,
@@ -248,7 +248,7 @@ public record Finding(
   }
 
   /** Returns a copy with the given identity. */
-  public Finding identifiedAs(Identity other) {
+  public Finding withIdentity(Identity other) {
     return new Finding(
         rule,
         severity,

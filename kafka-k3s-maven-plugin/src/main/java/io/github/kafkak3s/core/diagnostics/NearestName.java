@@ -30,7 +30,7 @@ public final class NearestName {
       if (Math.abs(candidate.length() - name.length()) > bound) {
         continue;
       }
-      int distance = distance(wanted, candidate.toLowerCase(Locale.ROOT));
+      int distance = editDistance(wanted, candidate.toLowerCase(Locale.ROOT));
       if (distance <= bound && distance < bestDistance) {
         best = candidate;
         bestDistance = distance;
@@ -40,7 +40,7 @@ public final class NearestName {
   }
 
   /** Returns {@code did you mean "x"?} for the nearest candidate, or an empty string. */
-  public static String hint(String name, Collection<String> candidates) {
+  public static String didYouMeanHint(String name, Collection<String> candidates) {
     return of(name, candidates).map(near -> "did you mean \"" + near + "\"?").orElse("");
   }
 
@@ -70,10 +70,10 @@ public final class NearestName {
 
   /** Returns whether two strings differ by one wrong, missing, added or swapped letter. */
   public static boolean differsByOneEdit(String name, String other) {
-    return Math.abs(name.length() - other.length()) <= 1 && distance(name, other) == 1;
+    return Math.abs(name.length() - other.length()) <= 1 && editDistance(name, other) == 1;
   }
 
-  private static int distance(String a, String b) {
+  private static int editDistance(String a, String b) {
     int[] beforePrevious = new int[b.length() + 1];
     int[] previous = new int[b.length() + 1];
     int[] current = new int[b.length() + 1];

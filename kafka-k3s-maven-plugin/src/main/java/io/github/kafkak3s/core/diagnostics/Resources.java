@@ -21,16 +21,16 @@ public final class Resources {
    * Reads a text resource with LF line endings, so that a CRLF checkout does not affect generated
    * files.
    */
-  public static String text(Class<?> beside, String name) {
-    return text(bytes(beside, name));
+  public static String readText(Class<?> beside, String name) {
+    return readText(readBytes(beside, name));
   }
 
-  private static String text(byte[] bytes) {
+  private static String readText(byte[] bytes) {
     return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
   }
 
   /** Reads all text resources in a directory such as {@code pages/}, by file name. */
-  static Map<String, String> all(Class<?> beside, String directory) {
+  static Map<String, String> readDirectory(Class<?> beside, String directory) {
     String prefix = beside.getPackageName().replace('.', '/') + "/" + directory;
     Map<String, String> texts = new TreeMap<>();
     try {
@@ -38,7 +38,7 @@ public final class Resources {
           new File(beside.getProtectionDomain().getCodeSource().getLocation().toURI());
       if (classes.isDirectory()) {
         for (String name : new File(classes, prefix).list()) {
-          texts.put(name, text(beside, directory + name));
+          texts.put(name, readText(beside, directory + name));
         }
         return texts;
       }
@@ -47,7 +47,7 @@ public final class Resources {
         for (ZipEntry entry : Collections.list(jar.entries())) {
           if (entry.getName().startsWith(prefix) && !entry.isDirectory()) {
             byte[] bytes = jar.getInputStream(entry).readNBytes((int) entry.getSize());
-            texts.put(entry.getName().substring(prefix.length()), text(bytes));
+            texts.put(entry.getName().substring(prefix.length()), readText(bytes));
           }
         }
       }
@@ -57,7 +57,7 @@ public final class Resources {
     }
   }
 
-  public static byte[] bytes(Class<?> beside, String name) {
+  public static byte[] readBytes(Class<?> beside, String name) {
     try (InputStream in = beside.getResourceAsStream(name)) {
       return in.readAllBytes();
     } catch (IOException e) {
@@ -66,12 +66,12 @@ public final class Resources {
   }
 
   /** Returns the lines of a resource, skipping {@code #} comments. */
-  public static List<String> lines(Class<?> owner, String name) {
-    return text(owner, name).lines().filter(line -> !line.startsWith("#")).toList();
+  public static List<String> readLines(Class<?> owner, String name) {
+    return readText(owner, name).lines().filter(line -> !line.startsWith("#")).toList();
   }
 
   /** Returns the rows of a tab-separated resource. */
-  public static List<String[]> rows(Class<?> owner, String name) {
-    return lines(owner, name).stream().map(line -> line.split("\t")).toList();
+  public static List<String[]> readTsvRows(Class<?> owner, String name) {
+    return readLines(owner, name).stream().map(line -> line.split("\t")).toList();
   }
 }

@@ -45,7 +45,7 @@ public record Rule(
   }
 
   /** Returns the file name of the rule's page, such as {@code KK3501-no-write-slack.md}. */
-  public String page() {
+  public String pageFileName() {
     return id + "-" + slug + ".md";
   }
 }

@@ -52,7 +52,7 @@ public final class RuleTable {
     }
 
     /** Returns the replacement of a retired rule if it has one, otherwise this rule. */
-    public Rule current() {
+    public Rule currentRule() {
       String other = more.getOrDefault(RETIRED, "");
       return other.isEmpty() ? rule : RuleTable.rule(other);
     }
@@ -92,14 +92,15 @@ public final class RuleTable {
   }
 
   /** Returns a rule's page without its front matter. */
-  public static String page(Rule rule) {
-    String text = Resources.text(RuleTable.class, PAGES + rule.page());
-    return FrontMatter.of(rule.page(), text).body();
+  public static String readPageBody(Rule rule) {
+    String text = Resources.readText(RuleTable.class, PAGES + rule.pageFileName());
+    return FrontMatter.of(rule.pageFileName(), text).body();
   }
 
   private static Map<String, Row> readAll() {
     Map<String, Row> rows = new TreeMap<>();
-    for (Map.Entry<String, String> page : Resources.all(RuleTable.class, PAGES).entrySet()) {
+    for (Map.Entry<String, String> page :
+        Resources.readDirectory(RuleTable.class, PAGES).entrySet()) {
       Row row = read(page.getKey(), page.getValue());
       if (rows.put(row.rule().id(), row) != null) {
         throw new IllegalArgumentException(row.rule().id() + " has two pages");
@@ -128,16 +129,17 @@ public final class RuleTable {
     Rule rule = new Rule(
         file.substring(0, dash),
         file.substring(dash + 1, file.lastIndexOf('.')),
-        constant(Impact.class, impact, file),
-        constant(Severity.class, to < 0 ? severity : severity.substring(0, to), file),
+        parseEnumConstant(Impact.class, impact, file),
+        parseEnumConstant(Severity.class, to < 0 ? severity : severity.substring(0, to), file),
         summary,
         head.containsKey("was") ? List.of(head.get("was").split(" ")) : List.of());
-    Severity max =
-        to < 0 ? rule.severity() : constant(Severity.class, severity.substring(to + 2), file);
+    Severity max = to < 0
+        ? rule.severity()
+        : parseEnumConstant(Severity.class, severity.substring(to + 2), file);
     return new Row(rule, max, check == null ? "" : check, head);
   }
 
-  private static <E extends Enum<E>> E constant(Class<E> type, String word, String file) {
+  private static <E extends Enum<E>> E parseEnumConstant(Class<E> type, String word, String file) {
     try {
       return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
     } catch (IllegalArgumentException e) {

@@ -25,7 +25,7 @@ public final class SecretMask {
    */
   public static String mask(String line, String lineBefore, boolean isSecret) {
     if (line.contains("-----BEGIN") || looksLikeKeyMaterial(line.strip())) {
-      return indent(line) + HIDDEN;
+      return leadingWhitespace(line) + HIDDEN;
     }
     if (line.startsWith("apiVersion:") || line.startsWith("kind:")) {
       return line;
@@ -33,7 +33,7 @@ public final class SecretMask {
     if (isSecret) {
       boolean isKey = line.indexOf(':') >= 0
           && (line.indexOf('=') < 0 || line.indexOf(':') < line.indexOf('='));
-      return isKey ? withoutValue(line, 0) : indent(line) + HIDDEN;
+      return isKey ? withoutValue(line, 0) : leadingWhitespace(line) + HIDDEN;
     }
     int named = endOfSecretName(line);
     if (named >= 0) {
@@ -63,7 +63,7 @@ public final class SecretMask {
         return line.substring(0, i + 1) + (c == ':' ? " " : "") + HIDDEN;
       }
     }
-    return from > 0 || line.strip().endsWith(":") ? line : indent(line) + HIDDEN;
+    return from > 0 || line.strip().endsWith(":") ? line : leadingWhitespace(line) + HIDDEN;
   }
 
   private static boolean looksLikeKeyMaterial(String text) {
@@ -73,7 +73,7 @@ public final class SecretMask {
                 c -> c < 128 && Character.isLetterOrDigit(c) || c == '+' || c == '/' || c == '=');
   }
 
-  private static String indent(String line) {
+  private static String leadingWhitespace(String line) {
     return line.substring(0, line.length() - line.stripLeading().length());
   }
 }

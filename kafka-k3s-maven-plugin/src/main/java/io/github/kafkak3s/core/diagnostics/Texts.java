@@ -12,7 +12,7 @@ public final class Texts {
    * Shortens text to 60 characters for a one-line message. Invisible characters are replaced, and
    * non-ASCII spaces are shown as Unicode escapes.
    */
-  public static String shown(String text) {
+  public static String shortenForDisplay(String text) {
     StringBuilder clean = new StringBuilder(Math.min(text.length(), MAX_LENGTH + 1));
     int at = 0;
     for (int count = 0; at < text.length() && count < MAX_LENGTH; count++) {
@@ -28,7 +28,7 @@ public final class Texts {
   }
 
   /** Replaces each invisible character with its Unicode escape. */
-  public static String visible(String text) {
+  public static String escapeInvisible(String text) {
     int length = text.length();
     int at = 0;
     // Fast path for printable ASCII.
@@ -55,7 +55,7 @@ public final class Texts {
   }
 
   /** Returns {@code a}, {@code a and b} or {@code a, b and c}. */
-  public static String listed(List<String> names) {
+  public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last < 1
         ? String.join("", names)

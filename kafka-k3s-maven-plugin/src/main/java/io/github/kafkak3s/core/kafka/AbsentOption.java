@@ -19,22 +19,22 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
     OptionHistory history = catalogue.history();
     List<KafkaRelease> homes = history.releases(kind, name);
     if (!homes.isEmpty()) {
-      return ofAnotherRelease(homes);
+      return statusIfInOtherRelease(homes);
     }
-    Optional<OptionStatus> elsewhere = ofAnotherOwner(history);
+    Optional<OptionStatus> elsewhere = statusIfInOtherScope(history);
     if (elsewhere.isPresent()) {
       return elsewhere.get();
     }
     if (kind == OptionKind.BROKER && RetiredOptions.isOlderThanCatalogue(name)) {
-      return removed(Threshold.OLDEST_REMOVALS.since());
+      return removedStatus(Threshold.OLDEST_REMOVALS.since());
     }
     return OptionStatus.of(
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " does not know the option " + name,
-        NearestName.hint(name, catalogue.names(kind)));
+        NearestName.didYouMeanHint(name, catalogue.names(kind)));
   }
 
-  private OptionStatus ofAnotherRelease(List<KafkaRelease> homes) {
+  private OptionStatus statusIfInOtherRelease(List<KafkaRelease> homes) {
     KafkaRelease release = catalogue.release();
     for (KafkaRelease home : homes) {
       if (home.compareTo(release) > 0) {
@@ -45,28 +45,28 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
       }
     }
     List<KafkaRelease> all = KafkaReleases.all();
-    return removed(all.get(all.indexOf(homes.get(homes.size() - 1)) + 1).version());
+    return removedStatus(all.get(all.indexOf(homes.get(homes.size() - 1)) + 1).version());
   }
 
-  private OptionStatus removed(String version) {
+  private OptionStatus removedStatus(String version) {
     return RetiredOptions.status(
         Status.REMOVED, Optional.empty(), name, name + " was removed in Kafka " + version);
   }
 
-  private Optional<OptionStatus> ofAnotherOwner(OptionHistory history) {
+  private Optional<OptionStatus> statusIfInOtherScope(OptionHistory history) {
     for (OptionKind other : OptionKind.values()) {
       Optional<KafkaOption> option = catalogue.option(other, name);
       if (option.isPresent()) {
-        return Optional.of(misplaced(other.owners(), counterpart(option.get())));
+        return Optional.of(misplacedStatus(other.owners(), equivalentPropertyName(option.get())));
       }
     }
     Optional<String> clients = history.clients(name);
     if (clients.isPresent()) {
       String owners = "clients (" + clients.get().replace(",", ", ") + ")";
-      return Optional.of(misplaced(owners, ""));
+      return Optional.of(misplacedStatus(owners, ""));
     }
     if (name.startsWith("log4j.") || name.startsWith("log4j2.")) {
-      return Optional.of(misplaced("the logging configuration", ""));
+      return Optional.of(misplacedStatus("the logging configuration", ""));
     }
     if (name.startsWith("confluent.")) {
       return Optional.of(OptionStatus.of(
@@ -77,13 +77,13 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
     String withoutMechanism = name.substring(name.indexOf('.') + 1);
     boolean isMechanisms = kind == OptionKind.BROKER
         && withoutMechanism.startsWith("sasl.")
-        && catalogue.broker(withoutMechanism).isPresent();
+        && catalogue.findBrokerProperty(withoutMechanism).isPresent();
     return isMechanisms
-        ? Optional.of(misplaced("one listener", ListenerOption.PREFIX + "<listener>." + name))
+        ? Optional.of(misplacedStatus("one listener", ListenerOption.PREFIX + "<listener>." + name))
         : Optional.empty();
   }
 
-  private OptionStatus misplaced(String owners, String counterpart) {
+  private OptionStatus misplacedStatus(String owners, String counterpart) {
     return OptionStatus.of(
         Status.MISPLACED,
         name + " is an option of " + owners + ", not of " + kind.owners(),
@@ -91,7 +91,7 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
   }
 
   /** Returns the equivalent property in this scope, or an empty string. */
-  private String counterpart(KafkaOption option) {
+  private String equivalentPropertyName(KafkaOption option) {
     return switch (kind) {
       case BROKER -> option.brokerName().orElse("");
       case TOPIC ->

@@ -8,27 +8,27 @@ import java.util.Map;
  */
 public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogue) {
   /** Returns a property's value or default, or an empty string if it has neither. */
-  public String text(String name) {
+  public String stringValue(String name) {
     return written.containsKey(name) ? written.get(name).strip() : catalogue.defaultOf(name);
   }
 
   /** Returns the value of a numeric property that has a default. */
-  public long number(String name) {
-    return number(written, name, Long.parseLong(catalogue.defaultOf(name)));
+  public long longValue(String name) {
+    return longValue(written, name, Long.parseLong(catalogue.defaultOf(name)));
   }
 
   /** Returns a topic's value of a numeric property, falling back to the broker's. */
-  public long number(Map<String, String> topic, String name) {
+  public long longValue(Map<String, String> topic, String name) {
     KafkaOption option = catalogue.option(OptionKind.TOPIC, name).orElseThrow();
-    return number(
+    return longValue(
         topic,
         name,
         name.equals("retention.ms")
             ? retentionMillis()
-            : number(option.brokerName().orElseThrow()));
+            : longValue(option.brokerName().orElseThrow()));
   }
 
-  private static long number(Map<String, String> options, String name, long fallback) {
+  private static long longValue(Map<String, String> options, String name, long fallback) {
     try {
       return options.containsKey(name) ? Long.parseLong(options.get(name).strip()) : fallback;
     } catch (NumberFormatException e) {
@@ -41,9 +41,9 @@ public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogu
    * unlimited.
    */
   public long retentionMillis() {
-    long hours = number("log.retention.hours");
-    long minutes = number(written, "log.retention.minutes", hours < 0 ? -1 : hours * 60);
-    return number(written, "log.retention.ms", minutes < 0 ? -1 : minutes * 60_000);
+    long hours = longValue("log.retention.hours");
+    long minutes = longValue(written, "log.retention.minutes", hours < 0 ? -1 : hours * 60);
+    return longValue(written, "log.retention.ms", minutes < 0 ? -1 : minutes * 60_000);
   }
 
   /** Returns whether a retention time is longer than Kafka's default. */

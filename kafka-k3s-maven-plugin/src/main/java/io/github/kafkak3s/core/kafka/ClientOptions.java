@@ -54,16 +54,16 @@ public record ClientOptions(Map<String, String> java) {
   }
 
   /** Returns the properties file for Kafka's Java client. */
-  public String properties() {
+  public String toJavaProperties() {
     return PropertiesText.write(java);
   }
 
   /**
-   * Returns the properties file for Spring Boot. The bootstrap address is written as {@code
-   * spring.kafka.bootstrap-servers}, because Spring's default for that key would override a plain
-   * Kafka property.
+   * Returns the properties file for Spring Boot. The bootstrap address is written as
+   * {@code spring.kafka.bootstrap-servers}, because Spring's default for that key would override a
+   * plain Kafka property.
    */
-  public String spring() {
+  public String toSpringProperties() {
     Map<String, String> options = new LinkedHashMap<>();
     java.forEach((name, value) -> options.put(
         name.equals(ADDRESS) ? "spring.kafka.bootstrap-servers" : "spring.kafka.properties." + name,
@@ -75,11 +75,11 @@ public record ClientOptions(Map<String, String> java) {
    * Returns the JSON config for librdkafka, which the Python, .NET and Node.js clients use. Secrets
    * that the Java client reads from the environment are omitted.
    */
-  public String librdkafka() {
+  public String toLibrdkafkaJson() {
     Map<String, Object> options = new LinkedHashMap<>();
     java.forEach((name, value) -> {
       if (name.equals(LOGIN)) {
-        options.putAll(login(value));
+        options.putAll(jaasToLibrdkafkaOptions(value));
       } else if (name.equals("ssl.keystore.location")) {
         // A PEM keystore has the key and the certificate in one file.
         options.put("ssl.certificate.location", value);
@@ -91,7 +91,7 @@ public record ClientOptions(Map<String, String> java) {
     return JsonWriter.write(options);
   }
 
-  private static Map<String, String> login(String text) {
+  private static Map<String, String> jaasToLibrdkafkaOptions(String text) {
     Map<String, String> options = new LinkedHashMap<>();
     JaasText.option(text)
         .orElseThrow()
@@ -102,7 +102,7 @@ public record ClientOptions(Map<String, String> java) {
         .options()
         .forEach((name, value) -> {
           if (LOGIN_OPTIONS.containsKey(name)) {
-            options.put(LOGIN_OPTIONS.get(name), inLines(value));
+            options.put(LOGIN_OPTIONS.get(name), wrapPemLines(value));
           }
         });
     if (options.containsKey(LOGIN_OPTIONS.get("clientId"))) {
@@ -112,7 +112,7 @@ public record ClientOptions(Map<String, String> java) {
   }
 
   /** Wraps PEM blocks at 64 characters, as OpenSSL requires. */
-  private static String inLines(String value) {
+  private static String wrapPemLines(String value) {
     return PEM.matcher(value)
         .replaceAll(found -> found.group(1)
             + "\n"
@@ -126,13 +126,13 @@ public record ClientOptions(Map<String, String> java) {
    *
    * @param listener the suffix for the file names; empty for the default listener
    */
-  public Map<String, String> files(String listener) {
+  public Map<String, String> renderClientFiles(String listener) {
     String suffix = listener.isEmpty() ? "" : "-" + listener;
     Map<String, String> files = new LinkedHashMap<>();
-    files.put("client" + suffix + ".properties", properties());
+    files.put("client" + suffix + ".properties", toJavaProperties());
     files.put("bootstrap" + suffix + ".servers", bootstrapServers());
-    files.put("librdkafka" + suffix + ".json", librdkafka());
-    files.put("spring" + suffix + ".properties", spring());
+    files.put("librdkafka" + suffix + ".json", toLibrdkafkaJson());
+    files.put("spring" + suffix + ".properties", toSpringProperties());
     return files;
   }
 }

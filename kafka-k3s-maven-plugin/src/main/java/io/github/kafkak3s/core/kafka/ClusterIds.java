@@ -52,11 +52,11 @@ public final class ClusterIds {
   }
 
   /** Returns why a string is not a suitable cluster id, or empty if it is suitable. */
-  public static Optional<String> problem(String id) {
+  public static Optional<String> findProblem(String id) {
     if (PUBLIC.containsKey(id)) {
-      return published(id);
+      return warningIfWellKnown(id);
     }
-    Optional<String> stored = otherForm(id);
+    Optional<String> stored = canonicalFormIfDifferent(id);
     if (stored.isPresent()) {
       return Optional.of("is " + stored.get() + " as Kafka writes it");
     }
@@ -78,7 +78,7 @@ public final class ClusterIds {
   /**
    * Returns a message if the id decodes to a well-known id that other clusters are likely to share.
    */
-  public static Optional<String> published(String id) {
+  public static Optional<String> warningIfWellKnown(String id) {
     for (Map.Entry<String, String> each : PUBLIC.entrySet()) {
       if (Arrays.equals(decode(each.getKey()), decode(id))) {
         return Optional.of("is " + each.getValue() + ", so different clusters would share it");
@@ -91,7 +91,7 @@ public final class ClusterIds {
    * Returns the canonical form of a non-canonical id. Several strings can decode to the same bytes:
    * the last character has spare bits, and Kafka up to 3.6 also accepts padding.
    */
-  public static Optional<String> otherForm(String id) {
+  public static Optional<String> canonicalFormIfDifferent(String id) {
     byte[] bytes = decode(id);
     return bytes.length == BYTES && !encode(bytes).equals(id)
         ? Optional.of(encode(bytes))

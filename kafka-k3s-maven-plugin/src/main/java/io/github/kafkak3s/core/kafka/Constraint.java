@@ -31,14 +31,14 @@ final class Constraint {
   private Constraint() {}
 
   /** Returns why Kafka rejects the value, or empty if it is valid. */
-  static Optional<String> problem(KafkaOption option, String text) {
+  static Optional<String> findProblem(KafkaOption option, String text) {
     String value = text.trim();
     String constraint = option.constraint();
     String problem = switch (option.type()) {
       case BOOLEAN -> isBoolean(value) ? null : quote(value) + " is neither true nor false";
-      case INT, SHORT, LONG, DOUBLE -> number(option.type(), value, constraint);
-      case STRING -> constraint.isEmpty() ? null : string(value, constraint);
-      case LIST -> constraint.isEmpty() ? null : list(entries(value), constraint);
+      case INT, SHORT, LONG, DOUBLE -> validateNumber(option.type(), value, constraint);
+      case STRING -> constraint.isEmpty() ? null : validateString(value, constraint);
+      case LIST -> constraint.isEmpty() ? null : validateList(splitEntries(value), constraint);
       case CLASS -> value.isEmpty() ? "the name of a class is missing" : null;
       case PASSWORD -> null;
     };
@@ -49,11 +49,11 @@ final class Constraint {
     return value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
   }
 
-  private static List<String> entries(String value) {
+  private static List<String> splitEntries(String value) {
     return value.isEmpty() ? List.of() : CommaList.split(value);
   }
 
-  private static String number(Type type, String value, String constraint) {
+  private static String validateNumber(Type type, String value, String constraint) {
     double number;
     try {
       number = switch (type) {
@@ -63,22 +63,23 @@ final class Constraint {
         default -> Double.parseDouble(value);
       };
     } catch (NumberFormatException e) {
-      return quote(value) + notANumber(type, value);
+      return quote(value) + invalidNumberMessage(type, value);
     }
     if (constraint.isEmpty()) {
       return null;
     }
     String[] intervals = constraint.split("\\|");
     for (String interval : intervals) {
-      if (isIn(number, interval)) {
+      if (isInInterval(number, interval)) {
         return null;
       }
     }
-    List<String> words = Arrays.stream(intervals).map(Constraint::words).toList();
+    List<String> words =
+        Arrays.stream(intervals).map(Constraint::describeInterval).toList();
     return quote(value) + " is out of range: " + String.join(" or ", words);
   }
 
-  private static String notANumber(Type type, String value) {
+  private static String invalidNumberMessage(Type type, String value) {
     if (type == Type.DOUBLE) {
       return " is not a number";
     }
@@ -87,7 +88,7 @@ final class Constraint {
   }
 
   // Like ConfigDef.Range, compare as doubles, which lets NaN pass.
-  private static boolean isIn(double number, String interval) {
+  private static boolean isInInterval(double number, String interval) {
     int dots = interval.indexOf("..");
     if (dots < 0) {
       return number == Double.parseDouble(interval);
@@ -98,7 +99,7 @@ final class Constraint {
         && !(!to.isEmpty() && number > Double.parseDouble(to));
   }
 
-  private static String words(String interval) {
+  private static String describeInterval(String interval) {
     int dots = interval.indexOf("..");
     if (dots < 0) {
       return interval;
@@ -111,15 +112,17 @@ final class Constraint {
     return to.isEmpty() ? "at least " + from : from + " to " + to;
   }
 
-  private static String string(String value, String constraint) {
+  private static String validateString(String value, String constraint) {
     int colon = constraint.indexOf(':');
     String kind = colon < 0 ? constraint : constraint.substring(0, colon);
     String rest = constraint.substring(colon + 1);
     return switch (kind) {
       case "non-empty" -> value.isEmpty() ? "the value is empty" : null;
-      case "one-of" -> isOne(value, rest) ? null : noneOf(value, rest);
+      case "one-of" -> isOneOfChoices(value, rest) ? null : invalidChoiceMessage(value, rest);
       case "one-of-any-case" ->
-        isOne(value.toUpperCase(Locale.ROOT), rest) ? null : noneOf(value, rest);
+        isOneOfChoices(value.toUpperCase(Locale.ROOT), rest)
+            ? null
+            : invalidChoiceMessage(value, rest);
       case "offset-reset" ->
         isOffsetReset(value)
             ? null
@@ -132,16 +135,18 @@ final class Constraint {
     };
   }
 
-  private static String list(List<String> entries, String constraint) {
+  private static String validateList(List<String> entries, String constraint) {
     return switch (constraint) {
-      case "voters" -> firstBad(entries, entry -> Voter.parse(entry).isPresent(), "id@host:port");
-      case "addresses" -> firstBad(entries, Voter::isAddress, "host:port");
-      case "throttled-replicas" -> throttledReplicas(entries);
-      default -> validList(entries, constraint);
+      case "voters" ->
+        describeFirstInvalidEntry(entries, entry -> Voter.parse(entry).isPresent(), "id@host:port");
+      case "addresses" -> describeFirstInvalidEntry(entries, Voter::isAddress, "host:port");
+      case "throttled-replicas" -> validateThrottledReplicas(entries);
+      default -> validateListChoices(entries, constraint);
     };
   }
 
-  private static String firstBad(List<String> entries, Predicate<String> test, String form) {
+  private static String describeFirstInvalidEntry(
+      List<String> entries, Predicate<String> test, String form) {
     return entries.stream()
         .filter(test.negate())
         .map(entry -> quote(entry) + " is not of the form " + form)
@@ -149,14 +154,15 @@ final class Constraint {
         .orElse(null);
   }
 
-  private static String throttledReplicas(List<String> entries) {
+  private static String validateThrottledReplicas(List<String> entries) {
     if (String.join("", entries).equals("*")) {
       return null;
     }
-    return firstBad(entries, entry -> entry.matches(THROTTLED_REPLICA), "partition:broker");
+    return describeFirstInvalidEntry(
+        entries, entry -> entry.matches(THROTTLED_REPLICA), "partition:broker");
   }
 
-  private static String validList(List<String> entries, String constraint) {
+  private static String validateListChoices(List<String> entries, String constraint) {
     int colon = constraint.indexOf(':', "list:".length());
     String flags = constraint.substring("list:".length(), colon);
     String choices = constraint.substring(colon + 1);
@@ -167,18 +173,18 @@ final class Constraint {
       if (flags.contains("e") && entry.isEmpty()) {
         return "the list has an empty entry";
       }
-      if (!choices.isEmpty() && !isOne(entry, choices)) {
-        return noneOf(entry, choices);
+      if (!choices.isEmpty() && !isOneOfChoices(entry, choices)) {
+        return invalidChoiceMessage(entry, choices);
       }
     }
     return null;
   }
 
-  private static boolean isOne(String value, String choices) {
+  private static boolean isOneOfChoices(String value, String choices) {
     return Arrays.asList(choices.split(",")).contains(value);
   }
 
-  private static String noneOf(String value, String choices) {
+  private static String invalidChoiceMessage(String value, String choices) {
     return quote(value) + " is none of " + choices.replace(",", ", ");
   }
 
@@ -200,7 +206,7 @@ final class Constraint {
     String[] numbers = value.split("\\.");
     int kept = value.startsWith("0.") ? 3 : 2;
     String key = numbers.length <= kept ? value : String.join(".", Arrays.copyOf(numbers, kept));
-    return isOne(key, known);
+    return isOneOfChoices(key, known);
   }
 
   private static String quote(String value) {

@@ -20,7 +20,7 @@ record HostPort(String before, String host, String port) {
    */
   static Optional<HostPort> parse(String text) {
     int colon = text.lastIndexOf(':');
-    if (colon < 0 || text.endsWith(":") || !Digits.only(text.substring(colon + 1))) {
+    if (colon < 0 || text.endsWith(":") || !Digits.containsOnlyDigits(text.substring(colon + 1))) {
       return Optional.empty();
     }
     int end = colon > 0 && text.charAt(colon - 1) == ']' ? colon - 1 : colon;

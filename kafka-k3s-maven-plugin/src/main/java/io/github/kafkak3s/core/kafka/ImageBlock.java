@@ -20,7 +20,7 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
     Map<String, List<List<String>>> rows = new HashMap<>();
     Map<String, List<List<String>>> own = new HashMap<>();
     List<String> row = new ArrayList<>();
-    for (String line : Resources.lines(ImageBlock.class, "images.txt")) {
+    for (String line : Resources.readLines(ImageBlock.class, "images.txt")) {
       List<String> words = List.of(line.strip().split(" "));
       if (line.startsWith("image ")) {
         rows = new HashMap<>(words.size() > 2 ? blocks.get(words.get(3)).rows : Map.of());
@@ -39,19 +39,19 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
   }
 
   /** Returns the values in the first row with the given key, or an empty list. */
-  List<String> words(String key) {
+  List<String> valuesOf(String key) {
     return rows.containsKey(key) ? List.copyOf(rows.get(key).get(0)) : List.of();
   }
 
   /** Returns the values in the last row with the given key that applies to the image tag. */
-  List<String> words(String key, String tag) {
+  List<String> valuesOf(String key, String tag) {
     List<String> found = List.of();
     for (List<String> row : rows.getOrDefault(key, List.of())) {
       int from = row.indexOf("from");
       int tags = row.indexOf("for");
-      if (from >= 0 && isFrom(row.get(from + 1), tag)) {
+      if (from >= 0 && isTagAtLeast(row.get(from + 1), tag)) {
         found = row.subList(0, from);
-      } else if (tags >= 0 && fits(row.subList(tags + 1, row.size()), tag)) {
+      } else if (tags >= 0 && matchesAnyPattern(row.subList(tags + 1, row.size()), tag)) {
         found = row.subList(0, tags);
       } else if (from < 0 && tags < 0) {
         found = row;
@@ -60,34 +60,34 @@ record ImageBlock(String name, Map<String, List<List<String>>> rows) {
     return List.copyOf(found);
   }
 
-  Optional<String> word(String key) {
-    return words(key).stream().findFirst();
+  Optional<String> firstValueOf(String key) {
+    return valuesOf(key).stream().findFirst();
   }
 
   /** Parses a row of {@code name=value} pairs, in order. */
-  Map<String, String> pairs(String key) {
+  Map<String, String> parsePairs(String key) {
     Map<String, String> pairs = new LinkedHashMap<>();
-    for (String word : words(key)) {
+    for (String word : valuesOf(key)) {
       pairs.put(word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1));
     }
     return pairs;
   }
 
   /** Returns whether the key's row contains the value or a pattern that matches it. */
-  boolean has(String key, String word) {
-    return rows.containsKey(key) && fits(rows.get(key).get(0), word);
+  boolean rowContains(String key, String word) {
+    return rows.containsKey(key) && matchesAnyPattern(rows.get(key).get(0), word);
   }
 
   /**
    * Returns whether a tag is at least the given version. A non-numeric tag counts as the newest
    * image, and {@code 7} as the newest 7.x.
    */
-  private static boolean isFrom(String version, String tag) {
+  private static boolean isTagAtLeast(String version, String tag) {
     Matcher numbers = VERSION.matcher(tag);
     return !numbers.lookingAt() || KafkaRelease.compare(numbers.group(), version) >= 0;
   }
 
-  private static boolean fits(List<String> patterns, String text) {
+  private static boolean matchesAnyPattern(List<String> patterns, String text) {
     for (String pattern : patterns) {
       String part = pattern.replace("*", "");
       if (pattern.startsWith("*")

@@ -43,61 +43,61 @@ final class JaasParser {
     }
     tokens.ordinaryChar('\0');
     tokens.wordChars('\0', '\0');
-    next();
+    readNextToken();
   }
 
-  Optional<JaasText> file() {
+  Optional<JaasText> parseFile() {
     List<Section> sections = new ArrayList<>();
     while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
-      String name = word("the name of a section");
-      take('{', line, "an opening brace");
+      String name = expectWord("the name of a section");
+      expectToken('{', line, "an opening brace");
       List<Module> modules = new ArrayList<>();
       while (canContinue() && tokens.ttype != '}') {
-        modules.add(module());
+        modules.add(parseModule());
       }
-      take('}', line, "a closing brace");
-      take(';', lineBefore, "a semicolon after the closing brace");
+      expectToken('}', line, "a closing brace");
+      expectToken(';', lineBefore, "a semicolon after the closing brace");
       if (canContinue()) {
         sections.add(new Section(name, modules));
       }
     }
-    return result(sections);
+    return buildResult(sections);
   }
 
-  Optional<JaasText> option() {
+  Optional<JaasText> parsePropertyValue() {
     List<Module> modules = new ArrayList<>();
     while (canContinue() && tokens.ttype != StreamTokenizer.TT_EOF) {
-      modules.add(module());
+      modules.add(parseModule());
     }
-    return result(List.of(new Section("", modules)));
+    return buildResult(List.of(new Section("", modules)));
   }
 
-  private Optional<JaasText> result(List<Section> sections) {
+  private Optional<JaasText> buildResult(List<Section> sections) {
     return isUnknown ? Optional.empty() : Optional.of(new JaasText(sections, fault));
   }
 
-  private Module module() {
-    String type = word("the class of a login module");
+  private Module parseModule() {
+    String type = expectWord("the class of a login module");
     int lineOfFlag = line;
-    if (!FLAGS.contains(word("required").toLowerCase(Locale.ROOT))) {
-      stop(lineOfFlag, "required");
+    if (!FLAGS.contains(expectWord("required").toLowerCase(Locale.ROOT))) {
+      recordSyntaxError(lineOfFlag, "required");
     }
     Map<String, String> options = new LinkedHashMap<>();
     while (canContinue() && tokens.ttype != ';') {
       int end = lineBefore;
       if (tokens.ttype == '}' || tokens.ttype == StreamTokenizer.TT_EOF) {
-        stop(end, "a semicolon after the last option");
+        recordSyntaxError(end, "a semicolon after the last option");
       }
-      String key = word("the name of an option");
+      String key = expectWord("the name of an option");
       // If a semicolon is missing, the next module's class name is parsed as an option.
       boolean isClass = key.indexOf('.') > 0;
-      take(
+      expectToken(
           '=',
           isClass ? end : line,
           isClass ? "a semicolon after the last option" : "an equals sign");
-      options.put(key, word("the value of an option"));
+      options.put(key, expectWord("the value of an option"));
     }
-    take(';', lineBefore, "a semicolon after the last option");
+    expectToken(';', lineBefore, "a semicolon after the last option");
     return new Module(type, options);
   }
 
@@ -105,33 +105,33 @@ final class JaasParser {
     return fault.isEmpty() && !isUnknown;
   }
 
-  private void stop(int where, String expected) {
+  private void recordSyntaxError(int where, String expected) {
     if (canContinue()) {
       fault = Optional.of(new Fault(where, expected));
     }
   }
 
-  private void take(char sign, int where, String expected) {
+  private void expectToken(char sign, int where, String expected) {
     if (tokens.ttype != sign) {
-      stop(where, expected);
+      recordSyntaxError(where, expected);
     }
-    next();
+    readNextToken();
   }
 
-  private String word(String expected) {
+  private String expectWord(String expected) {
     boolean isPlain = tokens.ttype == StreamTokenizer.TT_WORD;
     boolean isWord = isPlain || tokens.ttype == '"' || isOption && tokens.ttype == '\'';
     String word = isWord ? tokens.sval : "";
     if (!isWord) {
-      stop(line, expected);
+      recordSyntaxError(line, expected);
     } else if (isPlain && word.indexOf('\0') >= 0) {
       isUnknown = canContinue() || isUnknown;
     }
-    next();
+    readNextToken();
     return word;
   }
 
-  private void next() {
+  private void readNextToken() {
     try {
       lineBefore = line;
       tokens.nextToken();

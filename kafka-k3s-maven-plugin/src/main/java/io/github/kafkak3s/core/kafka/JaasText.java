@@ -84,14 +84,14 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
   public record Fault(int line, String expected) {}
 
   /** Parses a JAAS file; empty if an unknown part could change its structure. */
-  public static Optional<JaasText> file(String text) {
-    return new JaasParser(text, false).file();
+  public static Optional<JaasText> parseFile(String text) {
+    return new JaasParser(text, false).parseFile();
   }
 
   /**
    * Parses a {@code sasl.jaas.config} value; empty if an unknown part could change its structure.
    */
   public static Optional<JaasText> option(String text) {
-    return new JaasParser(text, true).option();
+    return new JaasParser(text, true).parsePropertyValue();
   }
 }

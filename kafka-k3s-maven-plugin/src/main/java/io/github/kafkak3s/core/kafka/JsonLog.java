@@ -26,22 +26,22 @@ public final class JsonLog {
     return log.contains("{\"@timestamp\":")
         ? EVENT
             .matcher(log)
-            .replaceAll(event -> Matcher.quoteReplacement(text(
+            .replaceAll(event -> Matcher.quoteReplacement(formatTextEvent(
                 event.group(1) + " " + event.group(2) + "," + event.group(3),
                 event.group(4),
-                unescaped(event.group(5)),
+                unescapeJson(event.group(5)),
                 event.group(6),
-                unescaped(event.group(8)))))
+                unescapeJson(event.group(8)))))
         : log;
   }
 
-  private static String text(
+  private static String formatTextEvent(
       String time, String level, String message, String logger, String stackTrace) {
     String event = "[%s] %s %s (%s)".formatted(time, level, message, logger);
     return stackTrace.isBlank() ? event : event + "\n" + stackTrace.strip();
   }
 
-  private static String unescaped(String text) {
+  private static String unescapeJson(String text) {
     return ESCAPED
         .matcher(text)
         .replaceAll(found -> Matcher.quoteReplacement(

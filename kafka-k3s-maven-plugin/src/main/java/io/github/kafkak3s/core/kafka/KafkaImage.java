@@ -34,8 +34,8 @@ public final class KafkaImage {
 
   private KafkaImage(ImageBlock block) {
     this.block = block;
-    this.names = block.words("names");
-    this.prefix = block.word("prefix").orElse("");
+    this.names = block.valuesOf("names");
+    this.prefix = block.firstValueOf("prefix").orElse("");
   }
 
   public static List<KafkaImage> all() {
@@ -61,7 +61,7 @@ public final class KafkaImage {
    * Returns the image if kafka.yaml supports it. Supported images are JVM-based, maintained and
    * free to use with several brokers.
    */
-  public static Optional<KafkaImage> ofCluster(String repository) {
+  public static Optional<KafkaImage> findIfSupported(String repository) {
     KafkaImage image = of(repository);
     return image == APACHE || image == CONFLUENT && repository.endsWith("cp-kafka")
         ? Optional.of(image)
@@ -87,11 +87,11 @@ public final class KafkaImage {
   }
 
   public boolean isApache() {
-    return block.has("maker", "apache");
+    return block.rowContains("maker", "apache");
   }
 
   public boolean isConfluent() {
-    return block.has("maker", "confluent");
+    return block.rowContains("maker", "confluent");
   }
 
   /**
@@ -99,97 +99,97 @@ public final class KafkaImage {
    * images.
    */
   public boolean hasJava() {
-    return !isKnown() || block.word("java").isPresent();
+    return !isKnown() || block.firstValueOf("java").isPresent();
   }
 
   /** Returns the directory of Kafka's scripts. */
   public String toolDirectory() {
-    return block.word("tools").orElse("");
+    return block.firstValueOf("tools").orElse("");
   }
 
   /**
-   * Returns the absolute path of one of Kafka's scripts, given a name such as {@code
-   * kafka-storage}.
+   * Returns the absolute path of one of Kafka's scripts, given a name such as
+   * {@code kafka-storage}.
    */
-  public String tool(String name) {
+  public String toolPath(String name) {
     return isKnown()
-        ? toolDirectory() + name + (block.has("tools", ".sh") ? ".sh" : "")
-        : APACHE.tool(name);
+        ? toolDirectory() + name + (block.rowContains("tools", ".sh") ? ".sh" : "")
+        : APACHE.toolPath(name);
   }
 
   /** Returns whether Kafka's scripts are on the {@code PATH}. */
   public boolean hasToolsOnPath() {
-    return block.has("tools-on-path", "yes");
+    return block.rowContains("tools-on-path", "yes");
   }
 
   /** Returns the directory of the entrypoint's scripts and templates. */
   public String entrypointDirectory() {
-    return block.word("entrypoint").orElse("");
+    return block.firstValueOf("entrypoint").orElse("");
   }
 
   /** Returns the programs that the entrypoint needs to start Kafka. */
   public List<String> startPrograms() {
-    return block.words("starts");
+    return block.valuesOf("starts");
   }
 
   /** Returns the path prefixes of programs that are specific to this image. */
   public List<String> ownPaths() {
-    return block.words("own-paths");
+    return block.valuesOf("own-paths");
   }
 
   /** Returns the directory that the entrypoint must be able to write. */
   public Optional<String> configDirectory() {
-    return block.word("config");
+    return block.firstValueOf("config");
   }
 
   /** Returns the properties file that the entrypoint writes at each start. */
   public Optional<String> writtenFile() {
-    return block.word("writes");
+    return block.firstValueOf("writes");
   }
 
   /** Returns the mounted properties files that the entrypoint looks for, in order of precedence. */
-  public List<String> readFiles() {
-    return block.words("reads");
+  public List<String> mountedPropertiesFiles() {
+    return block.valuesOf("reads");
   }
 
   /** Returns the directories that the Dockerfile declares as VOLUME. */
   public List<String> volumes() {
-    return block.words("volumes");
+    return block.valuesOf("volumes");
   }
 
   /** Returns the default directory for JVM and Kafka log files. */
   public Optional<String> logDirectory() {
-    return block.word("logs");
+    return block.firstValueOf("logs");
   }
 
   /** Returns the environment variables that set the cluster id, in order of precedence. */
   public List<String> clusterIdVariables() {
-    return block.words("cluster-id");
+    return block.valuesOf("cluster-id");
   }
 
   /** Returns the cluster id that the entrypoint uses if none is set. */
   public Optional<String> defaultClusterId() {
-    return block.word("default-cluster-id");
+    return block.firstValueOf("default-cluster-id");
   }
 
   /** Returns the user id of the newest tags, or 0 if unknown. */
-  public long user() {
-    return Long.parseLong(user("latest").orElse("0"));
+  public long userId() {
+    return Long.parseLong(userId("latest").orElse("0"));
   }
 
   /** Returns the user id that the given tag runs as. */
-  public Optional<String> user(String tag) {
-    return block.words("user", tag).stream().findFirst();
+  public Optional<String> userId(String tag) {
+    return block.valuesOf("user", tag).stream().findFirst();
   }
 
   /** Returns the shell behind {@code /bin/sh}: ash, bash or dash. */
   public String shell(String tag) {
-    return String.join("", block.words("shell", tag));
+    return String.join("", block.valuesOf("shell", tag));
   }
 
   /** Returns the oldest Java release that the tag may contain, or 0 if it has no Java. */
-  public int java(String tag) {
-    return block.words("java", tag).stream()
+  public int oldestJavaVersion(String tag) {
+    return block.valuesOf("java", tag).stream()
         .mapToInt(Integer::parseInt)
         .findFirst()
         .orElse(0);
@@ -197,7 +197,7 @@ public final class KafkaImage {
 
   /** Returns the CPU architectures of a tag, using Kubernetes names. */
   public Set<String> architectures(String tag) {
-    return Set.copyOf(block.words("architectures", tag));
+    return Set.copyOf(block.valuesOf("architectures", tag));
   }
 
   /**
@@ -205,13 +205,13 @@ public final class KafkaImage {
    * part of an image.
    */
   public boolean mayContain(String path) {
-    return !begins(path, List.of("/tmp/", "/run/"))
-        && (!isKnown() || begins(path, block.words("holds")));
+    return !startsWithAny(path, List.of("/tmp/", "/run/"))
+        && (!isKnown() || startsWithAny(path, block.valuesOf("holds")));
   }
 
   /** Returns whether the public image may have a jar at an absolute path. */
   public boolean mayContainJar(String path) {
-    return begins(path, block.words("jars"));
+    return startsWithAny(path, block.valuesOf("jars"));
   }
 
   /**
@@ -219,24 +219,24 @@ public final class KafkaImage {
    * images.
    */
   public boolean maySet(String variable) {
-    return !isKnown() || begins(variable, OTHER.block.words("set-by-known"));
+    return !isKnown() || startsWithAny(variable, OTHER.block.valuesOf("set-by-known"));
   }
 
-  private static boolean begins(String text, List<String> beginnings) {
+  private static boolean startsWithAny(String text, List<String> beginnings) {
     return beginnings.stream().anyMatch(text::startsWith);
   }
 
   /** Returns whether only this image reads the environment variable. */
   public boolean isOwnVariable(String variable) {
-    return block.has("own-variables", variable);
+    return block.rowContains("own-variables", variable);
   }
 
   /**
    * Some environment variables hold a command that the entrypoint runs. For such a variable,
    * returns the name of the variable that receives the command's output.
    */
-  public Optional<String> setByCommand(String variable) {
-    return Optional.ofNullable(block.pairs("commands").get(variable));
+  public Optional<String> outputVariableOfCommand(String variable) {
+    return Optional.ofNullable(block.parsePairs("commands").get(variable));
   }
 
   /**
@@ -244,24 +244,24 @@ public final class KafkaImage {
    * removed, the name is lower-cased, {@code _} becomes a dot, {@code __} becomes {@code _} and
    * {@code ___} becomes a hyphen.
    */
-  public Optional<String> option(String variable) {
-    String start = block.has("short-names", variable) ? "KAFKA_" : prefix;
+  public Optional<String> propertyForVariable(String variable) {
+    String start = block.rowContains("short-names", variable) ? "KAFKA_" : prefix;
     if (!isKnown()
         || !variable.startsWith(start)
         || variable.equals(start)
-        || block.has("no-options", variable)) {
+        || block.rowContains("no-options", variable)) {
       return Optional.empty();
     }
     String name = variable.substring(start.length()).toLowerCase(Locale.ROOT);
     name = name.replace('_', '.').replace("...", "-").replace("..", "_");
-    for (Map.Entry<String, String> spelling : block.pairs("spellings").entrySet()) {
+    for (Map.Entry<String, String> spelling : block.parsePairs("spellings").entrySet()) {
       name = name.replace(spelling.getKey(), spelling.getValue());
     }
     return Optional.of(name);
   }
 
   /** Returns the environment variable that sets a Kafka property in this image. */
-  public Optional<String> variable(String option) {
+  public Optional<String> variableForProperty(String option) {
     String name =
         option.replace("_", "__").replace("-", "___").replace('.', '_').toUpperCase(Locale.ROOT);
     return isKnown() ? Optional.of(prefix + name) : Optional.empty();
@@ -272,8 +272,8 @@ public final class KafkaImage {
    * defines.
    */
   public Map<String, String> defaultOptions(OptionCatalogue catalogue) {
-    Map<String, String> options = block.pairs("options");
-    options.keySet().removeIf(name -> catalogue.broker(name).isEmpty());
+    Map<String, String> options = block.parsePairs("options");
+    options.keySet().removeIf(name -> catalogue.findBrokerProperty(name).isEmpty());
     return options;
   }
 
@@ -281,10 +281,10 @@ public final class KafkaImage {
    * Returns the Kafka minor version, such as {@code 4.1}, in a tag of this image; empty if it
    * cannot be determined.
    */
-  public Optional<String> kafkaLine(String tag) {
+  public Optional<String> kafkaMinorVersion(String tag) {
     Matcher matcher = LINE.matcher(tag);
     return Optional.ofNullable(matcher.matches() ? matcher.group(1) : null)
-        .map(line -> isConfluent() ? block.pairs("kafka-lines").get(line) : line);
+        .map(line -> isConfluent() ? block.parsePairs("kafka-lines").get(line) : line);
   }
 
   /**
@@ -304,8 +304,8 @@ public final class KafkaImage {
    */
   public Optional<String> versionMismatch(String tag, KafkaRelease release) {
     String name = block.name().substring(block.name().indexOf('/') + 1);
-    return kafkaLine(tag)
-        .filter(line -> !line.equals(release.line()))
+    return kafkaMinorVersion(tag)
+        .filter(line -> !line.equals(release.minorVersion()))
         .map(line -> name + " " + tag + " is Kafka " + line + ", not " + release.version());
   }
 

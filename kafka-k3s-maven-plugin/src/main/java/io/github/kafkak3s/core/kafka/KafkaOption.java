@@ -59,8 +59,8 @@ public record KafkaOption(
    * if it is valid. Config provider references such as {@code ${env:X}} and the existence of
    * classes are not checked. The message never contains a secret.
    */
-  public Optional<String> problem(String value) {
-    return ProviderReference.isIn(value) ? Optional.empty() : Constraint.problem(this, value);
+  public Optional<String> findProblem(String value) {
+    return ProviderReference.isIn(value) ? Optional.empty() : Constraint.findProblem(this, value);
   }
 
   /** Normalizes a valid value to the form that Kafka reports, for comparison. */

@@ -15,13 +15,13 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
     implements Comparable<KafkaRelease> {
 
   /** Returns a later release that is assumed to behave like this release. */
-  KafkaRelease later(String version) {
+  KafkaRelease asLaterVersion(String version) {
     return new KafkaRelease(version, catalogue, metadataVersion);
   }
 
   /** Returns whether this release is at or above the threshold. */
   public boolean has(Threshold threshold) {
-    return threshold.isIn(version);
+    return threshold.appliesToVersion(version);
   }
 
   /** Returns whether the plugin has the property definitions of this exact release. */
@@ -30,7 +30,7 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
   }
 
   /** Returns the major and minor version, such as {@code 4.3}. */
-  public String line() {
+  public String minorVersion() {
     return version.substring(0, version.lastIndexOf('.'));
   }
 
@@ -45,8 +45,8 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
     int otherAt = 0;
     int order = 0;
     while (order == 0 && at < version.length() && otherAt < other.length()) {
-      int end = end(version, at);
-      int otherEnd = end(other, otherAt);
+      int end = endOfNumber(version, at);
+      int otherEnd = endOfNumber(other, otherAt);
       order = Integer.compare(
           Integer.parseInt(version, at, end, 10), Integer.parseInt(other, otherAt, otherEnd, 10));
       at = end + 1;
@@ -55,7 +55,7 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
     return order;
   }
 
-  private static int end(String version, int from) {
+  private static int endOfNumber(String version, int from) {
     int dot = version.indexOf('.', from);
     return dot < 0 ? version.length() : dot;
   }

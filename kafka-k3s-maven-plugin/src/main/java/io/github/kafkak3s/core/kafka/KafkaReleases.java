@@ -97,7 +97,7 @@ public final class KafkaReleases {
      * Returns whether the given version has this behaviour. Unsupported versions such as
      * {@code 2.8} are allowed.
      */
-    public boolean isIn(String version) {
+    public boolean appliesToVersion(String version) {
       return KafkaRelease.compare(version, since) >= 0;
     }
 
@@ -152,8 +152,8 @@ public final class KafkaReleases {
       }
     }
     KafkaRelease nearest = nearest(version);
-    return FULL.matcher(version).matches() && version.startsWith(nearest.line() + ".")
-        ? Optional.of(nearest.later(version))
+    return FULL.matcher(version).matches() && version.startsWith(nearest.minorVersion() + ".")
+        ? Optional.of(nearest.asLaterVersion(version))
         : Optional.empty();
   }
 
@@ -164,7 +164,7 @@ public final class KafkaReleases {
   public static KafkaRelease closest(String version) {
     KafkaRelease newest = newest();
     if (FULL.matcher(version).matches()) {
-      KafkaRelease later = newest.later(version);
+      KafkaRelease later = newest.asLaterVersion(version);
       if (later.compareTo(newest) > 0) {
         return later;
       }
@@ -180,7 +180,7 @@ public final class KafkaReleases {
     KafkaRelease nearest = newest();
     int longest = 0;
     for (KafkaRelease release : ALL) {
-      int shared = sharedNumbers(version, release.version());
+      int shared = countSharedVersionParts(version, release.version());
       if (shared > 0 && shared >= longest) {
         longest = shared;
         nearest = release;
@@ -198,7 +198,7 @@ public final class KafkaReleases {
     return ALL.get(first - 1);
   }
 
-  private static int sharedNumbers(String version, String release) {
+  private static int countSharedVersionParts(String version, String release) {
     String[] asked = version.split("\\.");
     String[] numbers = release.split("\\.");
     int shared = 0;
@@ -209,7 +209,7 @@ public final class KafkaReleases {
   }
 
   /** Returns the releases for a message: {@code 3.9.0 to 3.9.2, 4.0.0 to 4.0.2, …}. */
-  public static String supported() {
+  public static String describeSupportedRanges() {
     List<String> ranges = new ArrayList<>();
     for (Line line : LINES) {
       if (line.releases() > 0) {

@@ -30,8 +30,10 @@ public record ListenerOption(String option) {
   }
 
   Optional<KafkaOption> definition(OptionCatalogue catalogue) {
-    Optional<KafkaOption> plain = catalogue.broker(option);
-    return plain.isEmpty() && hasMechanismPrefix() ? catalogue.broker(withoutMechanism()) : plain;
+    Optional<KafkaOption> plain = catalogue.findBrokerProperty(option);
+    return plain.isEmpty() && hasMechanismPrefix()
+        ? catalogue.findBrokerProperty(withoutMechanism())
+        : plain;
   }
 
   /** Returns whether the release recognizes this property. */
@@ -49,13 +51,13 @@ public record ListenerOption(String option) {
     boolean isKafkas =
         option.startsWith("ssl.") || option.startsWith("sasl.") || hasMechanismPrefix();
     if (!isKafkas) {
-      return OptionStatus.outside();
+      return OptionStatus.readByPlugin();
     }
     String wanted = hasMechanismPrefix() ? withoutMechanism() : option;
     return OptionStatus.of(
         Status.UNKNOWN,
         "Kafka " + catalogue.release().version() + " does not know " + wanted + " of a listener",
-        NearestName.hint(wanted, catalogue.names(OptionKind.BROKER)));
+        NearestName.didYouMeanHint(wanted, catalogue.names(OptionKind.BROKER)));
   }
 
   private boolean hasMechanismPrefix() {

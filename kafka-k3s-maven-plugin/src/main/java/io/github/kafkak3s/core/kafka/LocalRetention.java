@@ -11,7 +11,7 @@ public final class LocalRetention {
   private LocalRetention() {}
 
   /** Returns whether local retention exceeds total retention, which Kafka rejects. */
-  public static boolean isAbove(long local, long total) {
+  public static boolean exceedsTotalRetention(long local, long total) {
     return total >= 0 && local != SAME && (local < 0 || local > total);
   }
 }

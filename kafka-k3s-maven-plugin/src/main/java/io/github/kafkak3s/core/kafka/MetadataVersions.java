@@ -33,9 +33,9 @@ public final class MetadataVersions {
    *
    * @param version a version such as {@code 4.3-IV0}, or {@code 4.3} for the newest in that release
    */
-  public static Optional<String> problem(KafkaRelease release, String version) {
+  public static Optional<String> findProblem(KafkaRelease release, String version) {
     String newest = release.metadataVersion();
-    return position(version) >= 0 && compare(version, newest) <= 0
+    return indexOfVersion(version) >= 0 && compare(version, newest) <= 0
         ? Optional.empty()
         : Optional.of("Kafka %s cannot format a disk with metadata version %s: it knows %s to %s"
             .formatted(release.version(), version, OLDEST_FIRST.get(0)[0], newest));
@@ -46,7 +46,7 @@ public final class MetadataVersions {
    * first.
    */
   public static int compare(String one, String other) {
-    return Integer.compare(position(one), position(other));
+    return Integer.compare(indexOfVersion(one), indexOfVersion(other));
   }
 
   /**
@@ -54,10 +54,10 @@ public final class MetadataVersions {
    * given version. {@code kraft.version} is excluded: it stays 0 with a static quorum and can never
    * be lowered.
    */
-  public static SortedMap<String, Integer> features(String version) {
+  public static SortedMap<String, Integer> featureLevelsOf(String version) {
     SortedMap<String, Integer> levels = new TreeMap<>();
-    levels.put("metadata.version", position(version) + LEVEL_OF_OLDEST);
-    for (String[] words : OLDEST_FIRST.subList(0, position(version) + 1)) {
+    levels.put("metadata.version", indexOfVersion(version) + LEVEL_OF_OLDEST);
+    for (String[] words : OLDEST_FIRST.subList(0, indexOfVersion(version) + 1)) {
       for (int i = 1; i < words.length; i++) {
         String[] feature = words[i].split("=");
         levels.put(feature[0], Integer.valueOf(feature[1]));
@@ -66,7 +66,7 @@ public final class MetadataVersions {
     return levels;
   }
 
-  private static int position(String version) {
+  private static int indexOfVersion(String version) {
     int position = -1;
     for (int i = 0; i < OLDEST_FIRST.size(); i++) {
       String each = OLDEST_FIRST.get(i)[0];

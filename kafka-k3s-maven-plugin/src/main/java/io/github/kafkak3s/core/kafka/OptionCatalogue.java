@@ -50,12 +50,12 @@ public final class OptionCatalogue {
     OptionCatalogue catalogue = new OptionCatalogue(release);
     Map<String, Boolean> included = new HashMap<>();
     OptionKind kind = OptionKind.BROKER;
-    for (String line : Resources.lines(OptionCatalogue.class, "options.tsv")) {
+    for (String line : Resources.readLines(OptionCatalogue.class, "options.tsv")) {
       if (line.endsWith("\t") || isIncluded(line, release, included)) {
-        if (line.charAt(0) != OptionLine.letter(kind)) {
+        if (line.charAt(0) != OptionLine.kindLetter(kind)) {
           kind = kindOf(line);
         }
-        catalogue.lines.get(kind).put(OptionLine.name(line), line);
+        catalogue.lines.get(kind).put(OptionLine.parseName(line), line);
       }
     }
     return catalogue;
@@ -68,12 +68,13 @@ public final class OptionCatalogue {
   private static boolean isIncluded(
       String line, KafkaRelease release, Map<String, Boolean> included) {
     return included.computeIfAbsent(
-        OptionLine.releases(line), releases -> OptionLine.includes(releases, release.catalogue()));
+        OptionLine.parseReleaseRanges(line),
+        releases -> OptionLine.includes(releases, release.catalogue()));
   }
 
   private static OptionKind kindOf(String line) {
     for (OptionKind kind : OptionKind.values()) {
-      if (OptionLine.letter(kind) == line.charAt(0)) {
+      if (OptionLine.kindLetter(kind) == line.charAt(0)) {
         return kind;
       }
     }
@@ -98,13 +99,13 @@ public final class OptionCatalogue {
    * Returns a broker or controller property by name. Use {@link #status} for {@code listener.name.}
    * forms.
    */
-  public Optional<KafkaOption> broker(String name) {
+  public Optional<KafkaOption> findBrokerProperty(String name) {
     return option(OptionKind.BROKER, name);
   }
 
   /** Returns Kafka's default for a broker property, or an empty string if it has none. */
   public String defaultOf(String name) {
-    return broker(name).flatMap(KafkaOption::defaultValue).orElse("");
+    return findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse("");
   }
 
   public Optional<KafkaOption> option(OptionKind kind, String name) {
@@ -133,12 +134,12 @@ public final class OptionCatalogue {
       boolean isIdle = kind == OptionKind.BROKER
           && !release.has(Threshold.KRAFT_ONLY)
           && RetiredOptions.isForZooKeeper(name);
-      return isIdle ? withoutEffect(option.get()) : OptionStatus.known(option.get());
+      return isIdle ? zooKeeperOnlyStatus(option.get()) : OptionStatus.known(option.get());
     }
     OptionStatus status = kind == OptionKind.BROKER
-        ? undefined(name, file)
+        ? statusOfUndefinedProperty(name, file)
         : new AbsentOption(this, kind, name).status();
-    return mayBeNew(kind, name, status) ? OptionStatus.outside() : status;
+    return mayBeNew(kind, name, status) ? OptionStatus.readByPlugin() : status;
   }
 
   /**
@@ -151,7 +152,7 @@ public final class OptionCatalogue {
             || status.status() == Status.UNKNOWN && !isMisspelt(kind, name));
   }
 
-  private static OptionStatus withoutEffect(KafkaOption option) {
+  private static OptionStatus zooKeeperOnlyStatus(KafkaOption option) {
     return RetiredOptions.status(
         Status.WITHOUT_EFFECT,
         Optional.of(option),
@@ -159,10 +160,10 @@ public final class OptionCatalogue {
         option.name() + " is for clusters with ZooKeeper and has no effect in a KRaft cluster");
   }
 
-  private OptionStatus undefined(String name, Map<String, String> file) {
+  private OptionStatus statusOfUndefinedProperty(String name, Map<String, String> file) {
     PluginOptions foreign = new PluginOptions(this, file);
     if (foreign.isReadByKafka(name) || foreign.isBitnamiLogsDir(name)) {
-      return OptionStatus.outside();
+      return OptionStatus.readByPlugin();
     }
     Optional<ListenerOption> listenerOption = ListenerOption.parse(name);
     if (listenerOption.isPresent()) {
@@ -172,7 +173,7 @@ public final class OptionCatalogue {
     boolean mayBePlugIns = status.status() == Status.UNKNOWN
         && !isMisspelt(OptionKind.BROKER, name)
         && foreign.hasPlugIn();
-    return mayBePlugIns ? OptionStatus.outside() : status;
+    return mayBePlugIns ? OptionStatus.readByPlugin() : status;
   }
 
   // A name counts as misspelled if it shares its first segment with the nearest Kafka property. The

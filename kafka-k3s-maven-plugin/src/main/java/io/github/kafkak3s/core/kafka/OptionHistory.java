@@ -15,11 +15,11 @@ final class OptionHistory {
   private final Map<String, String> clients = new HashMap<>();
 
   OptionHistory() {
-    for (String line : Resources.lines(OptionHistory.class, "options.tsv")) {
-      String key = line.charAt(0) + OptionLine.name(line);
-      releases.merge(key, OptionLine.releases(line), (one, other) -> one + "," + other);
+    for (String line : Resources.readLines(OptionHistory.class, "options.tsv")) {
+      String key = line.charAt(0) + OptionLine.parseName(line);
+      releases.merge(key, OptionLine.parseReleaseRanges(line), (one, other) -> one + "," + other);
     }
-    for (String line : Resources.lines(OptionHistory.class, "client-options.tsv")) {
+    for (String line : Resources.readLines(OptionHistory.class, "client-options.tsv")) {
       int tab = line.indexOf('\t');
       clients.put(line.substring(0, tab), line.substring(tab + 1));
     }
@@ -35,7 +35,7 @@ final class OptionHistory {
 
   /** Returns the releases that define a property, oldest first. */
   List<KafkaRelease> releases(OptionKind kind, String name) {
-    String ranges = releases.get(OptionLine.letter(kind) + name);
+    String ranges = releases.get(OptionLine.kindLetter(kind) + name);
     return ranges == null
         ? List.of()
         : KafkaReleases.all().stream()

@@ -12,7 +12,7 @@ final class OptionLine {
   private OptionLine() {}
 
   /** Returns the letter that begins the lines of a kind. */
-  static char letter(OptionKind kind) {
+  static char kindLetter(OptionKind kind) {
     return switch (kind) {
       case BROKER -> 'b';
       case TOPIC -> 't';
@@ -20,12 +20,12 @@ final class OptionLine {
     };
   }
 
-  static String name(String line) {
+  static String parseName(String line) {
     return line.substring(2, line.indexOf('\t', 2));
   }
 
   /** Returns the line's release ranges, in the format that {@link #includes} accepts. */
-  static String releases(String line) {
+  static String parseReleaseRanges(String line) {
     return line.substring(line.lastIndexOf('\t') + 1);
   }
 

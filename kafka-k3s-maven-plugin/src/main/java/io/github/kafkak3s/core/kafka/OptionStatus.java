@@ -41,7 +41,7 @@ public record OptionStatus(
     return new OptionStatus(Status.KNOWN, Optional.of(option), "", "", Optional.empty());
   }
 
-  static OptionStatus outside() {
+  static OptionStatus readByPlugin() {
     return new OptionStatus(Status.OUTSIDE, Optional.empty(), "", "", Optional.empty());
   }
 

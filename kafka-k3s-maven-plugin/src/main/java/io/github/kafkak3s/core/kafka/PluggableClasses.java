@@ -14,12 +14,13 @@ public final class PluggableClasses {
   private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
 
   /** Each class with the releases that have it. */
-  private static final List<String[]> ROWS = Resources.rows(PluggableClasses.class, "classes.tsv");
+  private static final List<String[]> ROWS =
+      Resources.readTsvRows(PluggableClasses.class, "classes.tsv");
 
   private PluggableClasses() {}
 
   /** Returns a message if a property refers to a Kafka class that the release does not have. */
-  public static Optional<String> problem(String option, String value, KafkaRelease release) {
+  public static Optional<String> findProblem(String option, String value, KafkaRelease release) {
     boolean isOfClasses = option.endsWith(".class")
         || option.endsWith(".class.name")
         || option.endsWith("metric.reporters");
@@ -34,7 +35,7 @@ public final class PluggableClasses {
     for (String name : value.split(",")) {
       String trimmed = name.trim();
       if (isMissing(trimmed, all)) {
-        String hint = simple(trimmed, all)
+        String hint = findBySimpleName(trimmed, all)
             .or(() -> NearestName.of(trimmed, all))
             .map(near -> "; did you mean " + near + "?")
             .orElse("");
@@ -59,11 +60,11 @@ public final class PluggableClasses {
     // Skip JWT validators and retrievers, which vary between releases.
     boolean isOfTokens = name.startsWith(OAUTH) && name.contains("Jwt");
     return isKafkaClass(name) && !isOfTokens && !all.contains(name)
-        || simple(name, all).isPresent();
+        || findBySimpleName(name, all).isPresent();
   }
 
   /** Returns the known class with the given simple name. */
-  private static Optional<String> simple(String name, List<String> all) {
+  private static Optional<String> findBySimpleName(String name, List<String> all) {
     return all.stream().filter(known -> known.endsWith("." + name)).findFirst();
   }
 }

@@ -26,8 +26,8 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
     return NAMES.contains(name)
         || name.startsWith("config.providers.")
         || name.startsWith("metrics.jmx.") // read by JmxReporter
-        || name.startsWith(prefix("remote.log.storage.manager.impl.prefix"))
-        || name.startsWith(prefix("remote.log.metadata.manager.impl.prefix"));
+        || name.startsWith(configuredPrefix("remote.log.storage.manager.impl.prefix"))
+        || name.startsWith(configuredPrefix("remote.log.metadata.manager.impl.prefix"));
   }
 
   /**
@@ -38,11 +38,14 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
     return name.equals("logs.dir") && file.containsKey("log.dir");
   }
 
-  private String prefix(String option) {
+  private String configuredPrefix(String option) {
     String declared = file.get(option);
     return declared != null && !declared.isBlank()
         ? declared.trim()
-        : catalogue.broker(option).flatMap(KafkaOption::defaultValue).orElse("\0");
+        : catalogue
+            .findBrokerProperty(option)
+            .flatMap(KafkaOption::defaultValue)
+            .orElse("\0");
   }
 
   /** Returns whether the config refers to a third-party class, whose properties are unknown. */
@@ -58,7 +61,7 @@ record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
     }
     Optional<KafkaOption> option = ListenerOption.parse(name)
         .flatMap(listeners -> listeners.definition(catalogue))
-        .or(() -> catalogue.broker(name));
+        .or(() -> catalogue.findBrokerProperty(name));
     return option.isPresent() && option.get().type() == Type.CLASS;
   }
 }

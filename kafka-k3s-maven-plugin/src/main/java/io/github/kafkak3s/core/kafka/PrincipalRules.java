@@ -35,7 +35,8 @@ public final class PrincipalRules {
         return Optional.of(subject);
       }
       try {
-        Matcher matcher = Pattern.compile(pattern).matcher(CountedText.limited(subject, MAX_STEPS));
+        Matcher matcher =
+            Pattern.compile(pattern).matcher(CountedText.withReadLimit(subject, MAX_STEPS));
         if (!matcher.matches()) {
           return Optional.empty();
         }
@@ -69,7 +70,7 @@ public final class PrincipalRules {
   /**
    * Returns the principal name for a subject, without the type prefix; empty if no rule matches.
    */
-  public Optional<String> name(X500Principal subject) {
+  public Optional<String> principalNameOf(X500Principal subject) {
     return rules.stream()
         .map(rule -> rule.apply(subject.getName()))
         .flatMap(Optional::stream)
@@ -78,7 +79,7 @@ public final class PrincipalRules {
 
   /** Returns a subject that the rules map to the given name, if one can be found. */
   public Optional<X500Principal> subjectOf(String name) {
-    return subject(name, name::equals);
+    return findSubject(name, name::equals);
   }
 
   /**
@@ -86,13 +87,13 @@ public final class PrincipalRules {
    * name.
    */
   public Optional<X500Principal> subjectWith(String name) {
-    return subjectOf(name).or(() -> subject(name, any -> true));
+    return subjectOf(name).or(() -> findSubject(name, any -> true));
   }
 
-  private Optional<X500Principal> subject(String name, Predicate<String> isMeant) {
-    for (String candidate : candidates(name)) {
-      Optional<X500Principal> subject = parsed(candidate);
-      if (subject.flatMap(this::name).filter(isMeant).isPresent()) {
+  private Optional<X500Principal> findSubject(String name, Predicate<String> isMeant) {
+    for (String candidate : candidateSubjects(name)) {
+      Optional<X500Principal> subject = parseSubject(candidate);
+      if (subject.flatMap(this::principalNameOf).filter(isMeant).isPresent()) {
         return subject;
       }
     }
@@ -100,7 +101,7 @@ public final class PrincipalRules {
   }
 
   /** Returns the candidate subjects to try for a name. */
-  private Set<String> candidates(String name) {
+  private Set<String> candidateSubjects(String name) {
     Set<String> candidates = new LinkedHashSet<>();
     if (name.indexOf('=') >= 0) {
       candidates.add(name);
@@ -112,20 +113,21 @@ public final class PrincipalRules {
           ATTRIBUTE.matcher(rule.pattern()).results().limit(MAX_ATTRIBUTES).toList();
       for (MatchResult own : attributes) {
         candidates.add(attributes.stream()
-            .map(each -> each.group(1) + "=" + (each == own ? each.group(2) + name : other(each)))
+            .map(each ->
+                each.group(1) + "=" + (each == own ? each.group(2) + name : fillerValueFor(each)))
             .collect(Collectors.joining(",")));
       }
     }
     return candidates;
   }
 
-  private static String other(MatchResult attribute) {
+  private static String fillerValueFor(MatchResult attribute) {
     // A country is two letters (RFC 5280, appendix A).
     String any = attribute.group(1).equals("C") ? "XX" : "rehearsal";
     return attribute.group(2).isEmpty() ? any : attribute.group(2);
   }
 
-  private static Optional<X500Principal> parsed(String subject) {
+  private static Optional<X500Principal> parseSubject(String subject) {
     try {
       return Optional.of(new X500Principal(subject));
     } catch (IllegalArgumentException e) {

@@ -108,15 +108,15 @@ public record PropertiesText(List<Entry> entries) {
   public static String write(Map<String, String> options) {
     StringBuilder text = new StringBuilder();
     for (Map.Entry<String, String> option : options.entrySet()) {
-      append(text, option.getKey(), true);
+      appendEscaped(text, option.getKey(), true);
       text.append('=');
-      append(text, option.getValue(), false);
+      appendEscaped(text, option.getValue(), false);
       text.append('\n');
     }
     return text.toString();
   }
 
-  private static void append(StringBuilder text, String part, boolean isKey) {
+  private static void appendEscaped(StringBuilder text, String part, boolean isKey) {
     for (int i = 0; i < part.length(); i++) {
       char c = part.charAt(i);
       boolean isEdge = i == 0 || i == part.length() - 1;

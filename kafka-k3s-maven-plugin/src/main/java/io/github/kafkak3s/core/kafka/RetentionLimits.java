@@ -7,7 +7,7 @@ package io.github.kafkak3s.core.kafka;
 public record RetentionLimits(long retention, long segment) {
 
   /** Returns limits at which the given number of partitions fills 80% of the disk. */
-  public static RetentionLimits fitting(long mebibytes, long partitions) {
+  public static RetentionLimits forDiskSize(long mebibytes, long partitions) {
     long share = Math.max(2, mebibytes * 8 / 10 / partitions);
     long segment = Math.max(1, Math.min(1024, share / 4));
     return new RetentionLimits((share - segment) << 20, segment << 20);

@@ -11,20 +11,20 @@ final class RetiredOptions {
 
   /** The rows of the table: name, kind, remedy and help text. */
   private static final List<String[]> ROWS =
-      Resources.rows(RetiredOptions.class, "retired-options.tsv");
+      Resources.readTsvRows(RetiredOptions.class, "retired-options.tsv");
 
   private RetiredOptions() {}
 
   /** Returns whether a property was removed before the oldest supported release. */
   static boolean isOlderThanCatalogue(String name) {
-    return row(name)[1].equals("old");
+    return findRow(name)[1].equals("old");
   }
 
   /**
    * Returns whether a property still exists in Kafka 3.9 but is ignored or rejected in KRaft mode.
    */
   static boolean isForZooKeeper(String name) {
-    return row(name)[1].equals("zookeeper");
+    return findRow(name)[1].equals("zookeeper");
   }
 
   /**
@@ -34,12 +34,12 @@ final class RetiredOptions {
    */
   static OptionStatus status(
       OptionStatus.Status status, Optional<KafkaOption> option, String name, String message) {
-    String[] row = row(name);
+    String[] row = findRow(name);
     Optional<Fix> fix = row[2].equals(REMOVE) ? Optional.of(new Fix.Remove()) : Optional.empty();
     return new OptionStatus(status, option, message, row[3], fix);
   }
 
-  private static String[] row(String name) {
+  private static String[] findRow(String name) {
     for (String[] row : ROWS) {
       if (row[0].endsWith("*") ? name.startsWith(row[0].replace("*", "")) : name.equals(row[0])) {
         return row;

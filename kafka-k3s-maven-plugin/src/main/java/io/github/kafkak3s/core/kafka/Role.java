@@ -10,7 +10,7 @@ public enum Role {
   CONTROLLER;
 
   /** Returns the name used in {@code process.roles}: {@code broker} or {@code controller}. */
-  public String word() {
+  public String configValue() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

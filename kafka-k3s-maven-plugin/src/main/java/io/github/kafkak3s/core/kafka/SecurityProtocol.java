@@ -11,7 +11,7 @@ public enum SecurityProtocol {
   SASL_SSL;
 
   /** Finds a protocol by name, ignoring case as Kafka does. */
-  public static Optional<SecurityProtocol> named(String name) {
+  public static Optional<SecurityProtocol> findByName(String name) {
     String upper = name.trim().toUpperCase(Locale.ROOT);
     for (SecurityProtocol protocol : values()) {
       if (protocol.name().equals(upper)) {

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  */
 public final class StartChecks {
   private static final long MEBIBYTE = 1024 * 1024;
-  private static final List<Order> ORDERS = orders();
+  private static final List<Order> ORDERS = buildOrderConstraints();
 
   /** The retention time properties, in order of precedence. */
   private static final List<String> RETENTION =
@@ -55,59 +55,61 @@ public final class StartChecks {
   public static List<Rejection> of(
       Function<String, Optional<Long>> values, Predicate<String> written) {
     StartChecks checks = new StartChecks(values, written);
-    ORDERS.forEach(checks::order);
-    checks.others();
+    ORDERS.forEach(checks::checkOrder);
+    checks.checkRemainingConstraints();
     return checks.rejections;
   }
 
-  private void order(Order order) {
+  private void checkOrder(Order order) {
     if (!written.test(order.smaller()) && !written.test(order.larger())) {
-      return; // Kafka's defaults are valid, and skipping them avoids parsing about 60 defaults per Kafka node.
+      return; // Kafka's defaults are valid, and skipping them avoids parsing about 60 defaults per
+      // Kafka node.
     }
-    long smaller = number(order.smaller(), Long.MIN_VALUE);
-    long larger = number(order.larger(), Long.MAX_VALUE);
+    long smaller = numberOrDefault(order.smaller(), Long.MIN_VALUE);
+    long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
     if (smaller > larger && !(order.isUnboundedBelowOne() && larger <= 0)) {
       reject("the first must not be above the second", order.smaller(), order.larger());
     }
   }
 
-  private void others() {
+  private void checkRemainingConstraints() {
     RETENTION.stream()
         .filter(written)
         .findFirst()
-        .filter(option -> number(option, 1) == 0)
+        .filter(option -> numberOrDefault(option, 1) == 0)
         .ifPresent(option -> reject("write at least 1, or -1 for unlimited retention", option));
-    atLeast("log.roll.ms", 1);
-    atLeast("log.roll.jitter.ms", 0);
+    checkAtLeast("log.roll.ms", 1);
+    checkAtLeast("log.roll.jitter.ms", 0);
     for (String codec : CODECS) {
-      if (number(codec, 0) < 0 || number(codec, 0) > 4) {
+      if (numberOrDefault(codec, 0) < 0 || numberOrDefault(codec, 0) > 4) {
         reject("write 0 for none, 1 for gzip, 2 for snappy, 3 for lz4 or 4 for zstd", codec);
       }
     }
     String idle = "connections.max.idle.ms";
     String delay = "connection.failed.authentication.delay.ms";
-    if (number(idle, -1) >= 0 && number(delay, -1) >= number(idle, -1)) {
+    if (numberOrDefault(idle, -1) >= 0 && numberOrDefault(delay, -1) >= numberOrDefault(idle, -1)) {
       reject("the first must be below the second", delay, idle);
     }
     String connections = "max.connections.per.ip";
-    if (number(connections, 1) == 0 && !written.test(connections + ".overrides")) {
+    if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {
       reject("list the allowed hosts in max.connections.per.ip.overrides", connections);
     }
     // The log cleaner threads share the buffer equally.
     String buffer = "log.cleaner.dedupe.buffer.size";
     String threads = "log.cleaner.threads";
-    if (number(threads, 1) < 1 || number(buffer, Long.MAX_VALUE) / number(threads, 1) <= MEBIBYTE) {
+    if (numberOrDefault(threads, 1) < 1
+        || numberOrDefault(buffer, Long.MAX_VALUE) / numberOrDefault(threads, 1) <= MEBIBYTE) {
       reject("leave more than 1 MiB of the buffer for each thread", buffer, threads);
     }
   }
 
-  private void atLeast(String option, long min) {
-    if (number(option, min) < min) {
+  private void checkAtLeast(String option, long min) {
+    if (numberOrDefault(option, min) < min) {
       reject("write at least " + min, option);
     }
   }
 
-  private long number(String option, long unknown) {
+  private long numberOrDefault(String option, long unknown) {
     return values.apply(option).orElse(unknown);
   }
 
@@ -121,19 +123,19 @@ public final class StartChecks {
     }
   }
 
-  private static List<Order> orders() {
+  private static List<Order> buildOrderConstraints() {
     List<Order> orders = new ArrayList<>();
     for (String kind : List.of("consumer", "share", "streams")) {
       for (String time :
           List.of("heartbeat.interval.ms", "session.timeout.ms", "assignment.interval.ms")) {
-        between(orders, "group." + kind + ".", time);
+        addMinMaxConstraints(orders, "group." + kind + ".", time);
       }
     }
-    between(orders, "group.share.", "record.lock.duration.ms");
-    between(orders, "group.share.", "delivery.count.limit");
-    between(orders, "group.share.", "partition.max.record.locks");
+    addMinMaxConstraints(orders, "group.share.", "record.lock.duration.ms");
+    addMinMaxConstraints(orders, "group.share.", "delivery.count.limit");
+    addMinMaxConstraints(orders, "group.share.", "partition.max.record.locks");
     add(orders, "group.share.max.size", "group.share.max.share.sessions");
-    between(orders, "group.streams.", "task.offset.interval.ms");
+    addMinMaxConstraints(orders, "group.streams.", "task.offset.interval.ms");
     add(orders, "group.streams.num.standby.replicas", "group.streams.max.standby.replicas");
     add(orders, "group.streams.num.warmup.replicas", "group.streams.max.warmup.replicas");
     add(orders, "replica.fetch.wait.max.ms", "replica.socket.timeout.ms");
@@ -141,7 +143,7 @@ public final class StartChecks {
     return List.copyOf(orders);
   }
 
-  private static void between(List<Order> orders, String group, String name) {
+  private static void addMinMaxConstraints(List<Order> orders, String group, String name) {
     add(orders, group + "min." + name, group + name);
     add(orders, group + name, group + "max." + name);
     add(orders, group + "min." + name, group + "max." + name);

@@ -84,26 +84,26 @@ public final class ApiFields {
   private ApiFields() {
     Map<String, Map<String, Type>> types = new HashMap<>();
     Map<String, Type> fields = Map.of();
-    for (String line : Resources.text(ApiFields.class, RESOURCE).split("\n")) {
+    for (String line : Resources.readText(ApiFields.class, RESOURCE).split("\n")) {
       String[] words = line.split(" ");
       if (line.charAt(0) == ' ') {
-        fields.put(words[1], type(words[2], types));
+        fields.put(words[1], parseType(words[2], types));
       } else if (words[0].equals("type")) {
         fields = types.computeIfAbsent(words[1], name -> new LinkedHashMap<>());
       } else {
-        kinds.put(words[1] + " " + words[2], type(words[3], types));
+        kinds.put(words[1] + " " + words[2], parseType(words[3], types));
       }
     }
   }
 
-  public static ApiFields known() {
+  public static ApiFields instance() {
     return KNOWN;
   }
 
-  private static Type type(String text, Map<String, Map<String, Type>> types) {
+  private static Type parseType(String text, Map<String, Map<String, Type>> types) {
     char first = text.charAt(0);
     if (first == '{' || first == '[') {
-      Type item = type(text.substring(1, text.length() - 1), types);
+      Type item = parseType(text.substring(1, text.length() - 1), types);
       return Type.of(first == '{' ? Shape.MAP : Shape.LIST, item);
     }
     // Object type names are capitalized; primitive shapes are not.

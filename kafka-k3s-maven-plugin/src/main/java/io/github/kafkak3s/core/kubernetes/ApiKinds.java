@@ -13,7 +13,7 @@ public final class ApiKinds {
   private static final Map<String, String> VERSIONS = new HashMap<>();
 
   static {
-    for (String[] row : Resources.rows(ApiKinds.class, "kinds.tsv")) {
+    for (String[] row : Resources.readTsvRows(ApiKinds.class, "kinds.tsv")) {
       for (String kind : row[1].split(" ")) {
         VERSIONS.put(kind, row[0]);
       }

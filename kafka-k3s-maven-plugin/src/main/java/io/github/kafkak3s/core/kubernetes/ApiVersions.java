@@ -38,7 +38,7 @@ public final class ApiVersions {
   private static final String MAX_UNAVAILABLE = "spec.updateStrategy.rollingUpdate.maxUnavailable";
 
   private static final List<String[]> REMOVED =
-      Resources.rows(ApiVersions.class, "removed-apis.tsv");
+      Resources.readTsvRows(ApiVersions.class, "removed-apis.tsv");
 
   private static final List<Added> ADDED = List.of(
       // Enabled in 1.35.0 to 1.35.3, then reverted (feature gate MaxUnavailableStatefulSet).
@@ -55,7 +55,7 @@ public final class ApiVersions {
   /**
    * Returns the removal details if the given Kubernetes release no longer serves the API version.
    */
-  public static Optional<Removed> removed(String apiVersion, String kind, int minor) {
+  public static Optional<Removed> findRemoval(String apiVersion, String kind, int minor) {
     for (String[] row : REMOVED) {
       if (row[0].equals(apiVersion)
           && (row[1].equals("*") || row[1].equals(kind))
@@ -67,7 +67,7 @@ public final class ApiVersions {
   }
 
   /** Returns the fields of a kind that the given release ignores. */
-  public static List<Added> ignored(String kind, int minor) {
+  public static List<Added> ignoredFields(String kind, int minor) {
     return ADDED.stream()
         .filter(each -> each.kind().equals(kind) && each.minor() > minor && each.before() != minor)
         .toList();
@@ -75,7 +75,7 @@ public final class ApiVersions {
 
   /** Returns whether a release may update several pods of a StatefulSet at once. */
   public static boolean updatesSeveralPods(int minor) {
-    return ignored("StatefulSet", minor).stream()
+    return ignoredFields("StatefulSet", minor).stream()
         .noneMatch(each -> each.field().equals(MAX_UNAVAILABLE));
   }
 
@@ -84,7 +84,7 @@ public final class ApiVersions {
    * malformed.
    */
   public static Optional<Integer> minor(String version) {
-    int minor = version.startsWith("1.") ? Digits.number(version.substring(2), 3) : -1;
+    int minor = version.startsWith("1.") ? Digits.parseOrMinusOne(version.substring(2), 3) : -1;
     return minor < 0 ? Optional.empty() : Optional.of(minor);
   }
 }

@@ -7,7 +7,7 @@ public final class Base64Text {
   private Base64Text() {}
 
   /** Returns an error message, or empty if the text is valid base64. */
-  public static Optional<String> fault(String text) {
+  public static Optional<String> validationError(String text) {
     int length = 0;
     int padding = 0;
     for (int i = 0; i < text.length(); i++) {

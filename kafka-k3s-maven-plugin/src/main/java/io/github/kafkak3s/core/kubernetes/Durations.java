@@ -19,8 +19,8 @@ public final class Durations {
    * Returns the stored form of a duration, such as {@code 1h0m0s} for {@code 60m}. Returns empty
    * unless the text consists of whole hours, minutes and seconds.
    */
-  public static Optional<String> canonical(String text) {
-    OptionalLong whole = seconds(text);
+  public static Optional<String> toCanonicalForm(String text) {
+    OptionalLong whole = parseSeconds(text);
     if (whole.isEmpty()) {
       return Optional.empty();
     }
@@ -35,7 +35,7 @@ public final class Durations {
   }
 
   /** Returns the seconds of a duration of whole hours, minutes and seconds. */
-  public static OptionalLong seconds(String text) {
+  public static OptionalLong parseSeconds(String text) {
     Matcher parts = PARTS.matcher(text);
     if (text.isEmpty() || !parts.matches()) {
       return OptionalLong.empty();

@@ -47,13 +47,13 @@ public record FieldConflict(
     List<String> words = List.of(parts[0].split(" "));
     int place = words.size() - 1;
     return new FieldConflict(
-        words.subList(1, place - 1).stream().map(FieldConflict::condition).toList(),
+        words.subList(1, place - 1).stream().map(FieldConflict::parseCondition).toList(),
         words.get(place),
         words.get(place - 1).equals("key"),
         parts[1]);
   }
 
-  private static Condition condition(String word) {
+  private static Condition parseCondition(String word) {
     Matcher parts = CONDITION.matcher(word);
     if (!parts.matches()) {
       throw new IllegalArgumentException(word);

@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 /** The string formats that the API server validates in manifests. */
 public enum FieldSyntax {
   /** A DNS label. */
-  LABEL("not a valid name", Names::dnsLabel),
+  LABEL("not a valid name", Names::checkDnsLabel),
   /** DNS labels joined by dots: the name of most objects. */
-  NAME("not a valid name", Names::dnsSubdomain),
+  NAME("not a valid name", Names::checkDnsSubdomain),
   /** The name of a container port. */
-  PORT("not a port name", Names::portName),
+  PORT("not a port name", Names::checkPortName),
   /** The key of a label. */
-  KEY("not a label key", Names::key),
+  KEY("not a label key", Names::checkLabelKey),
   /** The value of a label. */
-  VALUE("not a label value", Names::labelValue),
+  VALUE("not a label value", Names::checkLabelValue),
   /** A map of labels: keys and values. */
-  LABELS("not a label value", Names::labelValue),
+  LABELS("not a label value", Names::checkLabelValue),
   /** A map whose keys must be valid label keys. */
   KEYS("", text -> Optional.empty()),
   /** A cron schedule. */
@@ -38,7 +38,7 @@ public enum FieldSyntax {
   /** A host name, optionally with a leading wildcard label. */
   HOST(
       "not a host name",
-      text -> Names.dnsSubdomain(text.startsWith("*.") ? text.substring(2) : text)),
+      text -> Names.checkDnsSubdomain(text.startsWith("*.") ? text.substring(2) : text)),
   /** An absolute path. */
   PATH("not a path", text -> text.startsWith("/"), "it does not start with a slash");
 
@@ -78,7 +78,7 @@ public enum FieldSyntax {
    * Returns why the text is invalid, or empty if the text is valid. The reason is phrased to follow
    * the text in an error message.
    */
-  public Optional<String> fault(String text) {
+  public Optional<String> validationError(String text) {
     return check.apply(text).map(fault -> what + ": " + fault);
   }
 

@@ -41,7 +41,7 @@ public final class FieldValues {
     /**
      * Returns why a value is not an allowed choice or is out of range. Syntax is not checked here.
      */
-    public Optional<String> fault(String value) {
+    public Optional<String> validationError(String value) {
       if (!choices.isEmpty() && choices.stream().noneMatch(each -> isChoice(value, each))) {
         return Optional.of("is not one of " + String.join(", ", choices).replace('*', '…'));
       }
@@ -104,7 +104,7 @@ public final class FieldValues {
 
   private static Map<String, Demands> read() {
     Map<String, Demands> types = new HashMap<>();
-    String text = Resources.text(FieldValues.class, RESOURCE);
+    String text = Resources.readText(FieldValues.class, RESOURCE);
     for (String type : text.substring(text.indexOf("\ntype ")).split("\ntype ")) {
       String[] lines = type.split("\n ?");
       List<FieldConflict> conflicts = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class FieldValues {
           case "one" -> one = choices(words.get(1));
           case "some" -> some = choices(words.get(1));
           case "reject" -> conflicts.add(FieldConflict.parse(lines[i]));
-          default -> fields.add(demand(words));
+          default -> fields.add(parseFieldConstraint(words));
         }
       }
       types.put(lines[0], new Demands(List.copyOf(fields), one, some, List.copyOf(conflicts)));
@@ -125,7 +125,7 @@ public final class FieldValues {
     return types;
   }
 
-  private static Demand demand(List<String> words) {
+  private static Demand parseFieldConstraint(List<String> words) {
     boolean isRequired = words.contains("required");
     String last = words.get(words.size() - 1);
     List<String> choices = List.of();

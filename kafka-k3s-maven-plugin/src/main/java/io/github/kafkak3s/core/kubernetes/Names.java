@@ -16,7 +16,7 @@ public final class Names {
   private Names() {}
 
   /** Checks a DNS label: lower-case letters, digits and hyphens, at most 63 characters. */
-  public static Optional<String> dnsLabel(String text) {
+  public static Optional<String> checkDnsLabel(String text) {
     if (text.length() > MAX_LABEL_LENGTH) {
       return Optional.of("longer than 63 characters");
     }
@@ -26,7 +26,7 @@ public final class Names {
   }
 
   /** Checks a DNS subdomain, the format of most object names: at most 253 characters. */
-  public static Optional<String> dnsSubdomain(String text) {
+  public static Optional<String> checkDnsSubdomain(String text) {
     if (text.length() > MAX_SUBDOMAIN_LENGTH) {
       return Optional.of("longer than 253 characters");
     }
@@ -39,7 +39,7 @@ public final class Names {
   }
 
   /** Checks a label value: at most 63 letters, digits and inner {@code - _ .} characters. */
-  public static Optional<String> labelValue(String text) {
+  public static Optional<String> checkLabelValue(String text) {
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -52,24 +52,26 @@ public final class Names {
   }
 
   /** Checks a label or annotation key: a name with an optional DNS prefix and slash. */
-  public static Optional<String> key(String text) {
+  public static Optional<String> checkLabelKey(String text) {
     int slash = text.indexOf('/');
     String name = text.substring(slash + 1);
-    if (slash == 0 || slash > 0 && !dnsSubdomain(text.substring(0, slash)).isEmpty()) {
+    if (slash == 0 || slash > 0 && !checkDnsSubdomain(text.substring(0, slash)).isEmpty()) {
       return Optional.of("not a DNS name before the slash");
     }
-    return name.isEmpty() ? Optional.of("empty") : labelValue(name);
+    return name.isEmpty() ? Optional.of("empty") : checkLabelValue(name);
   }
 
   /** Checks a container port name: at most 15 characters, with at least one letter (RFC 6335). */
-  public static Optional<String> portName(String text) {
+  public static Optional<String> checkPortName(String text) {
     if (text.length() > MAX_PORT_LENGTH) {
       return Optional.of("longer than 15 characters");
     }
     if (!isDnsLabel(text) || text.contains("--")) {
       return Optional.of("not made of lower-case letters, digits and single inner hyphens");
     }
-    return Digits.only(text.replace("-", "")) ? Optional.of("without a letter") : Optional.empty();
+    return Digits.containsOnlyDigits(text.replace("-", ""))
+        ? Optional.of("without a letter")
+        : Optional.empty();
   }
 
   private static boolean isDnsLabel(String text) {

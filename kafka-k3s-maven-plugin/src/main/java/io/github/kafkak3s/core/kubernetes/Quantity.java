@@ -71,7 +71,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
    * Returns the form that Kubernetes stores: no fraction and the largest possible suffix. Any other
    * form shows as permanent drift in tools such as Argo CD (see its FAQ).
    */
-  public String canonical() {
+  public String toCanonicalForm() {
     if (form == Form.BINARY && isWhole(amount) && amount.compareTo(KIBI) >= 0) {
       BigInteger mantissa = amount.toBigIntegerExact();
       int power = 0;

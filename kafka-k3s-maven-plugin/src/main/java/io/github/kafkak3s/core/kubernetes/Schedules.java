@@ -28,7 +28,7 @@ public final class Schedules {
     }
     for (int i = 0; i < fields.length; i++) {
       for (String part : fields[i].split(",", -1)) {
-        if (!isPart(part, i)) {
+        if (!isValidPart(part, i)) {
           return false;
         }
       }
@@ -36,24 +36,24 @@ public final class Schedules {
     return true;
   }
 
-  private static boolean isPart(String part, int field) {
+  private static boolean isValidPart(String part, int field) {
     int slash = part.indexOf('/');
     String range = slash < 0 ? part : part.substring(0, slash);
-    if (slash >= 0 && Digits.number(part.substring(slash + 1), 4) < 1) {
+    if (slash >= 0 && Digits.parseOrMinusOne(part.substring(slash + 1), 4) < 1) {
       return false;
     }
     if (range.equals("*") || range.equals("?")) {
       return true;
     }
     int hyphen = range.indexOf('-');
-    int first = value(hyphen < 0 ? range : range.substring(0, hyphen), field);
-    int last = hyphen < 0 ? first : value(range.substring(hyphen + 1), field);
+    int first = parseFieldValue(hyphen < 0 ? range : range.substring(0, hyphen), field);
+    int last = hyphen < 0 ? first : parseFieldValue(range.substring(hyphen + 1), field);
     return first >= LOWEST[field] && last >= first && last <= HIGHEST[field];
   }
 
-  private static int value(String text, int field) {
+  private static int parseFieldValue(String text, int field) {
     String names = field == 3 ? MONTHS : field == 4 ? DAYS : "";
     int at = text.length() == 3 ? names.indexOf(text.toLowerCase(Locale.ROOT) + " ") : -1;
-    return at >= 0 ? at / 4 + LOWEST[field] : Digits.number(text, 4);
+    return at >= 0 ? at / 4 + LOWEST[field] : Digits.parseOrMinusOne(text, 4);
   }
 }

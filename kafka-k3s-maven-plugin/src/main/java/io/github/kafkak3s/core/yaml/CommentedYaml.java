@@ -37,42 +37,42 @@ public final class CommentedYaml {
    */
   public static String write(Map<String, ?> tree, Map<List<String>, List<String>> comments) {
     CommentedYaml writer = new CommentedYaml(comments);
-    writer.comment(comments.getOrDefault(List.of(), List.of()), 0);
-    writer.map(tree, List.of());
+    writer.writeComments(comments.getOrDefault(List.of(), List.of()), 0);
+    writer.writeMap(tree, List.of());
     return writer.out.toString();
   }
 
-  private void map(Map<?, ?> map, List<String> path) {
+  private void writeMap(Map<?, ?> map, List<String> path) {
     int indent = path.size() * INDENT;
     for (Map.Entry<?, ?> entry : map.entrySet()) {
-      List<String> below = joined(path, (String) entry.getKey());
-      comment(comments.getOrDefault(below, List.of()), indent);
-      String key = " ".repeat(indent) + YamlText.onOneLine((String) entry.getKey()) + ":";
-      String line = key + " " + inline(entry.getValue());
+      List<String> below = childPath(path, (String) entry.getKey());
+      writeComments(comments.getOrDefault(below, List.of()), indent);
+      String key = " ".repeat(indent) + YamlText.formatOnOneLine((String) entry.getKey()) + ":";
+      String line = key + " " + toFlowStyle(entry.getValue());
       boolean isBlock = entry.getValue() instanceof Map<?, ?> inner
           && !inner.isEmpty()
-          && (levels(inner) > MAX_LEVELS || line.length() > WIDTH || hasComments(below));
+          && (nestingDepth(inner) > MAX_LEVELS || line.length() > WIDTH || hasComments(below));
       if (isBlock) {
         out.append(key).append('\n');
-        map((Map<?, ?>) entry.getValue(), below);
+        writeMap((Map<?, ?>) entry.getValue(), below);
       } else {
         comments.forEach((about, texts) -> {
           if (isBelow(about, below)) {
-            comment(texts, indent);
+            writeComments(texts, indent);
           }
         });
         boolean isLong = line.length() > WIDTH && entry.getValue() instanceof List<?>;
         out.append(isLong ? key : line).append('\n');
         if (isLong) {
           for (Object item : (List<?>) entry.getValue()) {
-            out.append(" ".repeat(indent + INDENT)).append("- " + inline(item) + "\n");
+            out.append(" ".repeat(indent + INDENT)).append("- " + toFlowStyle(item) + "\n");
           }
         }
       }
     }
     comments.forEach((about, texts) -> {
       if (isBelow(about, path) && !map.containsKey(about.get(path.size()))) {
-        comment(texts, indent);
+        writeComments(texts, indent);
       }
     });
   }
@@ -85,53 +85,55 @@ public final class CommentedYaml {
     return about.size() > path.size() && about.subList(0, path.size()).equals(path);
   }
 
-  private static int levels(Object value) {
+  private static int nestingDepth(Object value) {
     return value instanceof Map<?, ?> map
-        ? 1 + map.values().stream().mapToInt(CommentedYaml::levels).max().orElse(0)
+        ? 1 + map.values().stream().mapToInt(CommentedYaml::nestingDepth).max().orElse(0)
         : 0;
   }
 
-  private static List<String> joined(List<String> path, String key) {
+  private static List<String> childPath(List<String> path, String key) {
     return Stream.concat(path.stream(), Stream.of(key)).toList();
   }
 
   /** Serializes a value in flow style on one line. */
-  public static String inline(Object value) {
+  public static String toFlowStyle(Object value) {
     if (value instanceof Map<?, ?> map) {
       StringJoiner text = new StringJoiner(", ", "{", "}");
-      map.forEach((key, inner) -> text.add(scalar((String) key) + ": " + inline(inner)));
+      map.forEach((key, inner) -> text.add(formatScalar((String) key) + ": " + toFlowStyle(inner)));
       return text.toString();
     }
     if (value instanceof List<?> list) {
-      return list.stream().map(CommentedYaml::inline).collect(Collectors.joining(", ", "[", "]"));
+      return list.stream()
+          .map(CommentedYaml::toFlowStyle)
+          .collect(Collectors.joining(", ", "[", "]"));
     }
-    return value instanceof String string ? scalar(string) : String.valueOf(value);
+    return value instanceof String string ? formatScalar(string) : String.valueOf(value);
   }
 
   /** Formats a scalar, always quoting it if it contains flow indicators. */
-  private static String scalar(String text) {
+  private static String formatScalar(String text) {
     if (VERSION.matcher(text).matches()) {
       return text;
     }
     boolean isSafe = text.chars().noneMatch(c -> ",[]{}".indexOf(c) >= 0);
-    return isSafe ? YamlText.onOneLine(text) : YamlText.quoted(text);
+    return isSafe ? YamlText.formatOnOneLine(text) : YamlText.doubleQuote(text);
   }
 
   /** Writes comments, wrapping at spaces. Long words are never split. */
-  private void comment(List<String> texts, int indent) {
+  private void writeComments(List<String> texts, int indent) {
     for (String text : texts) {
       StringBuilder line = new StringBuilder();
       for (String word : text.split(" ", -1)) {
         if (!line.isEmpty() && indent + 2 + line.length() + 1 + word.length() > WIDTH) {
-          commentLine(line, indent);
+          writeCommentLine(line, indent);
         }
         line.append(line.isEmpty() ? "" : " ").append(word);
       }
-      commentLine(line, indent);
+      writeCommentLine(line, indent);
     }
   }
 
-  private void commentLine(StringBuilder line, int indent) {
+  private void writeCommentLine(StringBuilder line, int indent) {
     out.append(" ".repeat(indent))
         .append(line.isEmpty() ? "#" : "# ")
         .append(line)

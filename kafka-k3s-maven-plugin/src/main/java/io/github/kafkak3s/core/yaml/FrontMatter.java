@@ -14,9 +14,9 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * A Markdown page, split into its YAML front matter and its body. This class cannot use {@link
- * YamlReader}: that reader reports errors as findings of lint rules, and the rules themselves are
- * declared in front matter.
+ * A Markdown page, split into its YAML front matter and its body. This class cannot use
+ * {@link YamlReader}: that reader reports errors as findings of lint rules, and the rules
+ * themselves are declared in front matter.
  *
  * @param values the front matter, a map of scalars; empty if the page has none
  * @param body the text after the front matter
@@ -51,12 +51,12 @@ public record FrontMatter(Map<String, String> values, String body) {
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (NodeTuple entry : map.getValue()) {
-      values.put(text(entry.getKeyNode()), text(entry.getValueNode()));
+      values.put(scalarText(entry.getKeyNode()), scalarText(entry.getValueNode()));
     }
     return values;
   }
 
-  private static String text(Node node) {
+  private static String scalarText(Node node) {
     if (node instanceof ScalarNode scalar) {
       return scalar.getValue();
     }

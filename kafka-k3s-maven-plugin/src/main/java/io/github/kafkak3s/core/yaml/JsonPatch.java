@@ -38,7 +38,7 @@ public final class JsonPatch {
    * @throws Failure if the operation cannot be applied
    */
   public static YamlNode apply(YamlNode document, YamlNode operation) throws Failure {
-    JsonPointer path = pointer(operation, "path");
+    JsonPointer path = parsePointer(operation, "path");
     YamlNode value = operation.at("value");
     YamlScalar key = operation.at("path") instanceof YamlScalar written ? written : null;
     String kind = operation.textAt("op");
@@ -52,35 +52,38 @@ public final class JsonPatch {
         find(document, path);
         yield path.isRoot()
             ? value
-            : change(document, path, parent -> set(parent, path, key.with(path.last()), value));
+            : editParent(
+                document, path, parent -> set(parent, path, key.with(path.lastToken()), value));
       }
       case "move" -> {
-        JsonPointer from = pointer(operation, "from");
+        JsonPointer from = parsePointer(operation, "from");
         YamlNode moved = find(document, from);
-        if (from.isAbove(path)) {
+        if (from.isAncestorOf(path)) {
           throw new Failure(from + " cannot be moved into itself");
         }
-        yield from.equals(path) ? document : bounded(add(remove(document, from), path, key, moved));
+        yield from.equals(path)
+            ? document
+            : requireWithinLimits(add(remove(document, from), path, key, moved));
       }
       case "copy" -> {
-        YamlNode copied = find(document, pointer(operation, "from"));
-        yield bounded(add(document, path, key, copied));
+        YamlNode copied = find(document, parsePointer(operation, "from"));
+        yield requireWithinLimits(add(document, path, key, copied));
       }
       case "test" -> {
         test(find(document, path), value, path);
         yield document;
       }
-      default -> throw new Failure("there is no operation \"%s\"".formatted(shortened(kind)));
+      default -> throw new Failure("there is no operation \"%s\"".formatted(truncate(kind)));
     };
   }
 
-  private static JsonPointer pointer(YamlNode operation, String member) throws Failure {
+  private static JsonPointer parsePointer(YamlNode operation, String member) throws Failure {
     String text = operation.textAt(member);
     JsonPointer pointer = JsonPointer.parse(text)
         .orElseThrow(() ->
             new Failure(("the %s \"%s\" is not a JSON pointer: each step starts with /, and ~ is"
                     + " written ~0, / inside a name ~1")
-                .formatted(member, shortened(text))));
+                .formatted(member, truncate(text))));
     if (pointer.tokens().size() > YamlLimits.LANGUAGE.depth()) {
       throw new Failure("nested deeper than " + YamlLimits.LANGUAGE.depth() + " levels");
     }
@@ -91,14 +94,14 @@ public final class JsonPatch {
       throws Failure {
     return path.isRoot()
         ? value
-        : change(document, path, parent -> {
+        : editParent(document, path, parent -> {
           if (parent instanceof YamlList list) {
             List<YamlNode> items = new ArrayList<>(list.items());
-            boolean isAtEnd = path.last().equals(END);
-            items.add(isAtEnd ? items.size() : index(path, items.size() + 1), value);
+            boolean isAtEnd = path.lastToken().equals(END);
+            items.add(isAtEnd ? items.size() : parseIndex(path, items.size() + 1), value);
             return list.with(items);
           }
-          return map(path.parent(), parent).with(key.with(path.last()), value);
+          return requireMap(path.parent(), parent).with(key.with(path.lastToken()), value);
         });
   }
 
@@ -106,24 +109,25 @@ public final class JsonPatch {
     find(document, path);
     return path.isRoot()
         ? null
-        : change(document, path, parent -> {
+        : editParent(document, path, parent -> {
           if (parent instanceof YamlList list) {
             List<YamlNode> items = new ArrayList<>(list.items());
-            items.remove(index(path, items.size()));
+            items.remove(parseIndex(path, items.size()));
             return list.with(items);
           }
-          return map(path.parent(), parent).without(path.last());
+          return requireMap(path.parent(), parent).without(path.lastToken());
         });
   }
 
   /** Returns a copy of the document with the edit applied to the parent of {@code path}. */
-  private static YamlNode change(YamlNode document, JsonPointer path, Edit edit) throws Failure {
+  private static YamlNode editParent(YamlNode document, JsonPointer path, Edit edit)
+      throws Failure {
     JsonPointer parent = path.parent();
     YamlNode changed = edit.of(find(document, parent));
     while (!parent.isRoot()) {
       YamlNode holder = find(document, parent.parent());
       YamlScalar key =
-          holder instanceof YamlMap map ? map.byName().get(parent.last()).key() : null;
+          holder instanceof YamlMap map ? map.byName().get(parent.lastToken()).key() : null;
       changed = set(holder, parent, key, changed);
       parent = parent.parent();
     }
@@ -135,23 +139,23 @@ public final class JsonPatch {
       throws Failure {
     if (parent instanceof YamlList list) {
       List<YamlNode> items = new ArrayList<>(list.items());
-      items.set(index(path, items.size()), value);
+      items.set(parseIndex(path, items.size()), value);
       return list.with(items);
     }
-    return map(path.parent(), parent).with(key, value);
+    return requireMap(path.parent(), parent).with(key, value);
   }
 
   private static YamlNode find(YamlNode document, JsonPointer path) throws Failure {
     YamlNode value = document;
     for (int depth = 0; depth < path.tokens().size(); depth++) {
       String token = path.tokens().get(depth);
-      JsonPointer here = path.first(depth + 1);
+      JsonPointer here = path.prefix(depth + 1);
       if (value instanceof YamlList list) {
-        value = list.items().get(index(here, list.items().size()));
+        value = list.items().get(parseIndex(here, list.items().size()));
       } else {
-        YamlMap map = map(here.parent(), value);
+        YamlMap map = requireMap(here.parent(), value);
         if (!map.byName().containsKey(token)) {
-          String hint = NearestName.hint(token, map.byName().keySet());
+          String hint = NearestName.didYouMeanHint(token, map.byName().keySet());
           throw new Failure("there is no " + here + (hint.isEmpty() ? "" : "; " + hint));
         }
         value = map.byName().get(token).value();
@@ -163,14 +167,14 @@ public final class JsonPatch {
   /**
    * Parses the last token as a list index below {@code bound}, without leading zeros (RFC 6901 §4).
    */
-  private static int index(JsonPointer path, int bound) throws Failure {
-    String token = path.last();
+  private static int parseIndex(JsonPointer path, int bound) throws Failure {
+    String token = path.lastToken();
     if (token.equals(END)) {
       throw new Failure(path + " is the position after the last item, where nothing exists yet");
     }
     if (!token.matches("0|[1-9][0-9]{0,8}")) {
       throw new Failure(
-          "%s is a list, and \"%s\" is not an index".formatted(path.parent(), shortened(token)));
+          "%s is a list, and \"%s\" is not an index".formatted(path.parent(), truncate(token)));
     }
     int index = Integer.parseInt(token);
     if (index >= bound) {
@@ -179,11 +183,11 @@ public final class JsonPatch {
     return index;
   }
 
-  private static YamlMap map(JsonPointer path, YamlNode value) throws Failure {
+  private static YamlMap requireMap(JsonPointer path, YamlNode value) throws Failure {
     if (value instanceof YamlMap map) {
       return map;
     }
-    throw new Failure("%s is %s, neither a map nor a list".formatted(path, inWords(value)));
+    throw new Failure("%s is %s, neither a map nor a list".formatted(path, describeValue(value)));
   }
 
   /**
@@ -192,15 +196,15 @@ public final class JsonPatch {
    * @throws Failure if the document exceeds the size or depth limit for files
    */
   public static int size(YamlNode document) throws Failure {
-    return count(document, 0, 0);
+    return countValues(document, 0, 0);
   }
 
-  private static YamlNode bounded(YamlNode document) throws Failure {
-    count(document, 0, 0);
+  private static YamlNode requireWithinLimits(YamlNode document) throws Failure {
+    countValues(document, 0, 0);
     return document;
   }
 
-  private static int count(YamlNode node, int depth, int before) throws Failure {
+  private static int countValues(YamlNode node, int depth, int before) throws Failure {
     if (depth > YamlLimits.MANIFESTS.depth()) {
       throw new Failure("nested deeper than " + YamlLimits.MANIFESTS.depth() + " levels");
     }
@@ -210,11 +214,11 @@ public final class JsonPatch {
     }
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
-        counted = count(entry.value(), depth + 1, counted);
+        counted = countValues(entry.value(), depth + 1, counted);
       }
     } else if (node instanceof YamlList list) {
       for (YamlNode item : list.items()) {
-        counted = count(item, depth + 1, counted);
+        counted = countValues(item, depth + 1, counted);
       }
     }
     return counted;
@@ -222,8 +226,8 @@ public final class JsonPatch {
 
   private static void test(YamlNode actual, YamlNode expected, JsonPointer path) throws Failure {
     if (!isSame(YamlTrees.of(actual), YamlTrees.of(expected))) {
-      throw new Failure(
-          "the test fails: %s is %s, not %s".formatted(path, inWords(actual), inWords(expected)));
+      throw new Failure("the test fails: %s is %s, not %s"
+          .formatted(path, describeValue(actual), describeValue(expected)));
     }
   }
 
@@ -246,7 +250,7 @@ public final class JsonPatch {
     return Objects.equals(a, b);
   }
 
-  private static String inWords(YamlNode node) {
+  private static String describeValue(YamlNode node) {
     if (node instanceof YamlMap) {
       return "a map";
     }
@@ -254,10 +258,10 @@ public final class JsonPatch {
       return "a list of " + list.items().size();
     }
     Object value = node == null ? null : YamlTrees.of(node);
-    return value instanceof String text ? '"' + shortened(text) + '"' : String.valueOf(value);
+    return value instanceof String text ? '"' + truncate(text) + '"' : String.valueOf(value);
   }
 
-  private static String shortened(String text) {
+  private static String truncate(String text) {
     return text.length() <= 60 ? text : text.substring(0, 60) + "…";
   }
 }

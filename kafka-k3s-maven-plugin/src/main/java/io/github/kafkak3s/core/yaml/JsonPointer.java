@@ -43,22 +43,22 @@ public record JsonPointer(List<String> tokens) {
 
   /** Returns the pointer to the map or list that holds the value. */
   public JsonPointer parent() {
-    return first(tokens.size() - 1);
+    return prefix(tokens.size() - 1);
   }
 
   /** Returns the key or index of the value in its parent. */
-  public String last() {
+  public String lastToken() {
     return tokens.get(tokens.size() - 1);
   }
 
   /** Returns the pointer made of the first {@code count} tokens. */
-  public JsonPointer first(int count) {
+  public JsonPointer prefix(int count) {
     return new JsonPointer(tokens.subList(0, count));
   }
 
   /** Returns whether this pointer is a proper ancestor of the other. */
-  public boolean isAbove(JsonPointer other) {
-    return other.tokens.size() > tokens.size() && other.first(tokens.size()).equals(this);
+  public boolean isAncestorOf(JsonPointer other) {
+    return other.tokens.size() > tokens.size() && other.prefix(tokens.size()).equals(this);
   }
 
   /** Returns the pointer as text, or "the document" for the root. */

@@ -24,7 +24,7 @@ public final class MergeConflicts {
   private MergeConflicts() {}
 
   /** Returns the 1-based line of the first conflict, or empty if there is none. */
-  public static OptionalInt firstLine(String text) {
+  public static OptionalInt firstConflictLine(String text) {
     if (text.contains(START)) {
       List<String> lines = text.lines().toList();
       for (int i = 0; i < lines.size(); i++) {
@@ -40,18 +40,19 @@ public final class MergeConflicts {
    * Returns our and their version of the text, or just the text if it has no complete conflict. The
    * other side's lines are left empty to preserve line numbers.
    */
-  public static List<String> sides(String text) {
-    if (firstLine(text).isEmpty()) {
+  public static List<String> splitIntoSides(String text) {
+    if (firstConflictLine(text).isEmpty()) {
       return List.of(text);
     }
     List<String> ours = new ArrayList<>();
     List<String> theirs = new ArrayList<>();
     Side side = Side.BOTH;
     for (String line : text.lines().toList()) {
-      Side next = after(line, side);
+      Side next = sideAfterLine(line, side);
       boolean isMarker = next != side;
-      ours.add(isMarker || side == Side.NONE || side == Side.THEIRS ? blankAfter(ours) : line);
-      theirs.add(isMarker || side == Side.NONE || side == Side.OURS ? blankAfter(theirs) : line);
+      ours.add(isMarker || side == Side.NONE || side == Side.THEIRS ? fillerLineAfter(ours) : line);
+      theirs.add(
+          isMarker || side == Side.NONE || side == Side.OURS ? fillerLineAfter(theirs) : line);
       side = next;
     }
     return side == Side.BOTH
@@ -63,12 +64,12 @@ public final class MergeConflicts {
    * Returns the filler that replaces a line omitted from one side of a merge conflict. The filler
    * is empty, or a lone backslash if the previous line ends with a shell line continuation.
    */
-  private static String blankAfter(List<String> lines) {
+  private static String fillerLineAfter(List<String> lines) {
     String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
     return last.endsWith("\\") ? last.replaceFirst("\\S.*", "\\\\") : "";
   }
 
-  private static Side after(String line, Side side) {
+  private static Side sideAfterLine(String line, Side side) {
     return switch (side) {
       case BOTH -> line.startsWith(START) ? Side.OURS : side;
       case OURS -> line.startsWith(BASE) ? Side.NONE : line.equals(MIDDLE) ? Side.THEIRS : side;

@@ -25,7 +25,7 @@ public final class NearEntry {
   public static Optional<String> of(String text) {
     Matcher matcher = WITHOUT_SEPARATOR.matcher(text);
     return matcher.matches()
-        ? Optional.of(matcher.group(1) + ": " + Texts.shown(matcher.group(2)))
+        ? Optional.of(matcher.group(1) + ": " + Texts.shortenForDisplay(matcher.group(2)))
         : Optional.empty();
   }
 
@@ -34,7 +34,7 @@ public final class NearEntry {
    *
    * @param fault the location of the parser error
    */
-  static Optional<Finding> cause(String text, Place fault) {
+  static Optional<Finding> explainSyntaxError(String text, Place fault) {
     List<String> lines = text.lines().limit(fault.line() - 1L).toList();
     int line = lines.size();
     while (line > 0 && lines.get(line - 1).matches("\\s*(?:#.*)?")) {
@@ -52,7 +52,7 @@ public final class NearEntry {
         .map(meant -> new Finding(
             SYNTAX,
             place,
-            "\"%s\" is text, not a field with a value".formatted(Texts.shown(entry)),
+            "\"%s\" is text, not a field with a value".formatted(Texts.shortenForDisplay(entry)),
             "write " + meant));
   }
 }

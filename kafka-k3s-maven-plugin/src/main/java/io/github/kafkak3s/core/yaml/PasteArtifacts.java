@@ -29,19 +29,19 @@ final class PasteArtifacts {
    *
    * @param fault the location of the parser error, at or after the cause
    */
-  static Optional<Finding> cause(String text, Place fault) {
+  static Optional<Finding> explainSyntaxError(String text, Place fault) {
     List<String> lines = text.lines().limit(fault.line()).toList();
     for (int line = lines.size(); line > 0; line--) {
       String content = lines.get(line - 1);
       if (content.startsWith(FENCE)) {
-        return finding(
+        return syntaxFinding(
             new Place(fault.file(), line, 1, ""),
             FENCE + " is Markdown, not YAML",
             "remove the lines that start with " + FENCE);
       }
       Matcher template = TEMPLATE.matcher(content);
       if (line == fault.line() && template.find()) {
-        return finding(
+        return syntaxFinding(
             new Place(fault.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
             "{{ … }} is a Helm template, and nothing here renders it",
             "write the value itself, or render the chart first: helm template");
@@ -50,7 +50,7 @@ final class PasteArtifacts {
       while (line == fault.line() && variable.find()) {
         int column = 1 + content.codePointCount(0, variable.start());
         if (column == fault.column() || column + 1 == fault.column()) {
-          return finding(
+          return syntaxFinding(
               new Place(fault.file(), line, column, ""),
               variable.group() + " is a variable, and nothing here expands it",
               "write the value itself; if the string must contain it, put it in quotes");
@@ -60,7 +60,7 @@ final class PasteArtifacts {
       // Ignore unusual spaces in comments.
       if (odd.find() && content.lastIndexOf('#', odd.start(1)) < 0) {
         int column = 1 + content.codePointCount(0, odd.start(1));
-        return finding(
+        return syntaxFinding(
             new Place(fault.file(), line, column, ""),
             "the space here is U+%04X, which YAML reads as a letter"
                 .formatted(odd.group(1).codePointAt(0)),
@@ -70,7 +70,7 @@ final class PasteArtifacts {
     return Optional.empty();
   }
 
-  private static Optional<Finding> finding(Place place, String message, String help) {
+  private static Optional<Finding> syntaxFinding(Place place, String message, String help) {
     return Optional.of(new Finding(SYNTAX, place, message, help));
   }
 }

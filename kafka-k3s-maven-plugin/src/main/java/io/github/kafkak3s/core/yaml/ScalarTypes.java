@@ -59,10 +59,10 @@ public final class ScalarTypes {
           ? Optional.of(Type.BOOLEAN)
           : Optional.empty();
     }
-    return other(text);
+    return detectNumberOrDate(text);
   }
 
-  private static Optional<Type> other(String text) {
+  private static Optional<Type> detectNumberOrDate(String text) {
     if (INTEGER.matcher(text.replace("_", "")).matches()
         || FRACTION.matcher(text).matches()) {
       return Optional.of(Type.NUMBER);

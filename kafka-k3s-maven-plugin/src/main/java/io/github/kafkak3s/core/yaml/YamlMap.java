@@ -27,7 +27,7 @@ public final class YamlMap extends YamlNode {
      * Returns this entry as a replacement for {@code old}, keeping its original key. {@code old}
      * may be null.
      */
-    public Entry insteadOf(Entry old) {
+    public Entry asReplacementFor(Entry old) {
       return old == null ? this : new Entry(key, value, old.first);
     }
 
@@ -78,7 +78,7 @@ public final class YamlMap extends YamlNode {
       return this;
     }
     Map<String, Entry> changed = new LinkedHashMap<>(entries);
-    changed.put(key.text(), new Entry(key, value).insteadOf(old));
+    changed.put(key.text(), new Entry(key, value).asReplacementFor(old));
     return with(changed);
   }
 

@@ -111,7 +111,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
         YamlMap.Entry entry = map.byName().get(next);
         here = entry == null ? null : entry.value();
       } else if (here instanceof YamlList list) {
-        int index = Digits.number(next, 6);
+        int index = Digits.parseOrMinusOne(next, 6);
         here = index >= 0 && index < list.items().size() ? list.items().get(index) : null;
       } else {
         return null;

@@ -89,11 +89,12 @@ public final class YamlReader {
     if (findings.errorCount() > before) {
       return Optional.empty();
     }
-    return only(file, documents, findings);
+    return requireSingleDocument(file, documents, findings);
   }
 
   /** Returns the only document in the list, or reports an error and returns empty. */
-  public static Optional<YamlNode> only(String file, List<YamlNode> documents, Findings findings) {
+  public static Optional<YamlNode> requireSingleDocument(
+      String file, List<YamlNode> documents, Findings findings) {
     if (documents.isEmpty()) {
       findings.add(SYNTAX, Place.ofFile(file), "the file is empty", "");
       return Optional.empty();
@@ -130,61 +131,63 @@ public final class YamlReader {
       String file, String text, YamlLimits limits, Findings findings, Optional<Rule> duplicateKey) {
     List<YamlNode> documents = new ArrayList<>();
     int[] codePoints = codePoints(text);
-    Optional<Finding> forbidden = firstForbidden(file, codePoints);
+    Optional<Finding> forbidden = findForbiddenCharacter(file, codePoints);
     if (forbidden.isPresent()) {
       findings.add(forbidden.get());
       return documents;
     }
     YamlReader reader = new YamlReader(file, text, codePoints, limits, findings, duplicateKey);
     try {
-      reader.documents(documents);
+      reader.readDocuments(documents);
     } catch (SyntaxError | YAMLException | NumberFormatException e) {
-      Finding stumble = reader.finding(e);
-      findings.add(conflict(file, text)
-          .or(() -> PasteArtifacts.cause(text, stumble.place()))
-          .or(() -> hasNoColon(e) ? NearEntry.cause(text, stumble.place()) : Optional.empty())
+      Finding stumble = reader.syntaxFinding(e);
+      findings.add(findMergeConflict(file, text)
+          .or(() -> PasteArtifacts.explainSyntaxError(text, stumble.place()))
+          .or(() -> hasNoColon(e)
+              ? NearEntry.explainSyntaxError(text, stumble.place())
+              : Optional.empty())
           .orElse(stumble));
     }
     return documents;
   }
 
   /** Reports merge conflict markers, which are the likely cause of any syntax error. */
-  private static Optional<Finding> conflict(String file, String text) {
-    OptionalInt line = MergeConflicts.firstLine(text);
+  private static Optional<Finding> findMergeConflict(String file, String text) {
+    OptionalInt line = MergeConflicts.firstConflictLine(text);
     return line.isEmpty()
         ? Optional.empty()
-        : Optional.of(finding(
+        : Optional.of(syntaxFinding(
             new Place(file, line.getAsInt(), 1, ""),
             "there is an unresolved merge conflict here",
             "resolve it, and remove the lines <<<<<<<, ======= and >>>>>>>"));
   }
 
-  private Finding finding(RuntimeException fault) {
+  private Finding syntaxFinding(RuntimeException fault) {
     if (fault instanceof SyntaxError own) {
-      return finding(own.place, own.getMessage(), own.help);
+      return syntaxFinding(own.place, own.getMessage(), own.help);
     }
     if (fault instanceof MarkedYAMLException e) {
       Mark mark = e.getProblemMark() != null ? e.getProblemMark() : e.getContextMark();
-      return finding(place(file, mark), describe(e), helpFor(e));
+      return syntaxFinding(place(file, mark), describe(e), helpFor(e));
     }
     if (fault instanceof NumberFormatException) {
       // SnakeYAML parses the eight digits of a long Unicode escape as a signed int, so a large
       // escape causes a NumberFormatException.
-      return finding(
+      return syntaxFinding(
           place(file, reached),
           "a number after this place is out of range: an escape \\U, perhaps",
           "");
     }
-    return finding(Place.ofFile(file), "this is not YAML: " + fault.getMessage(), "");
+    return syntaxFinding(Place.ofFile(file), "this is not YAML: " + fault.getMessage(), "");
   }
 
-  private static Finding finding(Place place, String message, String help) {
+  private static Finding syntaxFinding(Place place, String message, String help) {
     return new Finding(SYNTAX, place, message, help);
   }
 
-  private void documents(List<YamlNode> documents) {
+  private void readDocuments(List<YamlNode> documents) {
     while (!parser.checkEvent(Event.ID.StreamEnd)) {
-      Event event = next();
+      Event event = nextEvent();
       if (event instanceof DocumentStartEvent start) {
         anchors.clear();
         YamlNode root = node();
@@ -201,40 +204,40 @@ public final class YamlReader {
     }
   }
 
-  private Event next() {
+  private Event nextEvent() {
     Event event = parser.getEvent();
     reached = event.getEndMark();
     return event;
   }
 
   private YamlNode node() {
-    Event event = next();
+    Event event = nextEvent();
     if (event instanceof AliasEvent alias) {
-      return alias(alias);
+      return resolveAlias(alias);
     }
-    count(1, event.getStartMark());
+    countValues(1, event.getStartMark());
     String anchor = ((NodeEvent) event).getAnchor();
     if (anchor == null) {
-      return value(event);
+      return readValue(event);
     }
     long nodesBefore = nodes;
     int deepestBefore = deepest;
     deepest = depth;
     openAnchors.add(anchor);
-    YamlNode node = value(event);
+    YamlNode node = readValue(event);
     openAnchors.remove(anchor);
     anchors.put(anchor, new Anchored(node, nodes - nodesBefore + 1, deepest - depth));
     deepest = Math.max(deepest, deepestBefore);
     return node;
   }
 
-  private YamlNode value(Event event) {
+  private YamlNode readValue(Event event) {
     return event instanceof ScalarEvent scalar
-        ? scalar(scalar)
-        : collection((CollectionStartEvent) event);
+        ? readScalar(scalar)
+        : readCollection((CollectionStartEvent) event);
   }
 
-  private YamlNode alias(AliasEvent event) {
+  private YamlNode resolveAlias(AliasEvent event) {
     boolean open = openAnchors.contains(event.getAnchor());
     Anchored anchored = anchors.get(event.getAnchor());
     if (open || anchored == null) {
@@ -245,12 +248,12 @@ public final class YamlReader {
               : "the alias *" + event.getAnchor() + " refers to no anchor above it",
           "");
     }
-    count(anchored.size(), event.getStartMark());
-    deepen(anchored.height(), event.getStartMark());
+    countValues(anchored.size(), event.getStartMark());
+    checkDepthLimit(anchored.height(), event.getStartMark());
     return anchored.node();
   }
 
-  private void deepen(int levels, Mark mark) {
+  private void checkDepthLimit(int levels, Mark mark) {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > limits.depth()) {
       throw new SyntaxError(
@@ -258,7 +261,7 @@ public final class YamlReader {
     }
   }
 
-  private void count(long more, Mark mark) {
+  private void countValues(long more, Mark mark) {
     nodes += more;
     if (nodes > limits.nodes()) {
       throw new SyntaxError(
@@ -268,12 +271,12 @@ public final class YamlReader {
     }
   }
 
-  private YamlScalar scalar(ScalarEvent event) {
+  private YamlScalar readScalar(ScalarEvent event) {
     boolean plain = event.isPlain();
     String tag = event.getTag();
     if (tag != null) {
       if (!PLAIN_TAGS.contains(tag) && !TEXT_TAGS.contains(tag)) {
-        throw unknownTag(event.getStartMark(), tag);
+        throw unknownTagError(event.getStartMark(), tag);
       }
       plain = PLAIN_TAGS.contains(tag);
     }
@@ -320,28 +323,28 @@ public final class YamlReader {
     return false;
   }
 
-  private YamlNode collection(CollectionStartEvent event) {
+  private YamlNode readCollection(CollectionStartEvent event) {
     Mark mark = event.getStartMark();
     if (event.getTag() != null && !COLLECTION_TAGS.contains(event.getTag())) {
-      throw unknownTag(mark, event.getTag());
+      throw unknownTagError(mark, event.getTag());
     }
-    deepen(1, mark);
+    checkDepthLimit(1, mark);
     depth++;
-    YamlNode node = event instanceof MappingStartEvent ? map(mark) : list(mark);
+    YamlNode node = event instanceof MappingStartEvent ? readMap(mark) : readList(mark);
     depth--;
     return node;
   }
 
-  private YamlList list(Mark mark) {
+  private YamlList readList(Mark mark) {
     List<YamlNode> items = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.SequenceEnd)) {
       items.add(node());
     }
-    next();
+    nextEvent();
     return new YamlList(file, mark.getLine() + 1, mark.getColumn() + 1, items);
   }
 
-  private YamlMap map(Mark mark) {
+  private YamlMap readMap(Mark mark) {
     Map<String, YamlMap.Entry> own = new LinkedHashMap<>();
     List<YamlMap> merged = new ArrayList<>();
     while (!parser.checkEvent(Event.ID.MappingEnd)) {
@@ -358,7 +361,7 @@ public final class YamlReader {
       if (first != null) {
         SyntaxError fault = new SyntaxError(
             place(file, keyMark),
-            "the key \"" + Texts.shown(key.text())
+            "the key \"" + Texts.shortenForDisplay(key.text())
                 + "\" is duplicated in one map: it is already on line "
                 + first.key().line(),
             "remove one of them: other readers silently keep only the last");
@@ -367,13 +370,13 @@ public final class YamlReader {
         own.put(key.text(), new YamlMap.Entry(key, value));
       }
     }
-    next();
+    nextEvent();
     // The map's own keys override merged keys, and an earlier merged map overrides a later merged
     // map (YAML merge key, working draft 2005-01-18).
     for (YamlMap source : merged) {
       for (YamlMap.Entry entry : source.entries()) {
         if (own.putIfAbsent(entry.name(), entry) == null) {
-          count(1, mark);
+          countValues(1, mark);
         }
       }
     }
@@ -391,10 +394,10 @@ public final class YamlReader {
     }
   }
 
-  private SyntaxError unknownTag(Mark mark, String tag) {
+  private SyntaxError unknownTagError(Mark mark, String tag) {
     return new SyntaxError(
         place(file, mark),
-        "the tag " + Texts.shown(tag.replace(TAG_PREFIX, "!!")) + " is not supported",
+        "the tag " + Texts.shortenForDisplay(tag.replace(TAG_PREFIX, "!!")) + " is not supported",
         "remove it: the type of every value is known without tags");
   }
 
@@ -457,13 +460,13 @@ public final class YamlReader {
     return count == length ? codePoints : Arrays.copyOf(codePoints, count);
   }
 
-  private static Optional<Finding> firstForbidden(String file, int[] text) {
+  private static Optional<Finding> findForbiddenCharacter(String file, int[] text) {
     for (int at = 0; at < text.length; at++) {
       int c = text[at];
       // Fast path for printable ASCII.
       if ((c < ' ' || c > '~') && c != '\n' && !StreamReader.isPrintable(c)) {
-        return Optional.of(finding(
-            Place.after(file, new String(text, 0, at)),
+        return Optional.of(syntaxFinding(
+            Place.afterPrefix(file, new String(text, 0, at)),
             "the character U+%04X is not allowed in YAML".formatted(c),
             "remove it, or write it as an escape in double quotes"));
       }

@@ -39,11 +39,11 @@ public final class YamlSource {
    */
   public static Optional<String> read(
       Path path, String name, YamlLimits limits, Findings findings) {
-    return bytes(path, name, limits, findings).flatMap(bytes -> decode(bytes, name, findings));
+    return readBytes(path, name, limits, findings).flatMap(bytes -> decode(bytes, name, findings));
   }
 
   /** Reads a file's bytes, or reports an error and returns empty. */
-  public static Optional<byte[]> bytes(
+  public static Optional<byte[]> readBytes(
       Path path, String name, YamlLimits limits, Findings findings) {
     try {
       byte[] bytes;
@@ -59,7 +59,7 @@ public final class YamlSource {
       }
       return Optional.of(bytes);
     } catch (NoSuchFileException e) {
-      return reject(findings, Place.ofFile(name), reason(e), "");
+      return reject(findings, Place.ofFile(name), describeError(e), "");
     } catch (IOException e) {
       return Files.isDirectory(path)
           ? reject(
@@ -67,7 +67,8 @@ public final class YamlSource {
               Place.ofFile(name),
               "this is a directory, not a file",
               "name the file itself")
-          : reject(findings, Place.ofFile(name), "the file cannot be read: " + reason(e), "");
+          : reject(
+              findings, Place.ofFile(name), "the file cannot be read: " + describeError(e), "");
     }
   }
 
@@ -80,7 +81,7 @@ public final class YamlSource {
         ? StandardCharsets.UTF_16BE
         : startsWith(bytes, 0xFF, 0xFE) ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
     boolean isUtf8 = charset.equals(StandardCharsets.UTF_8);
-    int start = isUtf8 ? lengthOfMark(bytes) : 2;
+    int start = isUtf8 ? byteOrderMarkLength(bytes) : 2;
     String text = new String(bytes, start, bytes.length - start, charset);
     if (text.indexOf(REPLACEMENT) < 0) {
       return Optional.of(text);
@@ -92,7 +93,7 @@ public final class YamlSource {
     if (result.isError()) {
       return reject(
           findings,
-          Place.after(name, out.toString()),
+          Place.afterPrefix(name, out.toString()),
           "the byte 0x%02X here is not %s"
               .formatted(bytes[in.position()] & 0xFF, isUtf8 ? charset : "UTF-16"),
           "save the file as UTF-8");
@@ -101,12 +102,12 @@ public final class YamlSource {
   }
 
   /** Returns the length of a leading UTF-8 byte order mark: 3 or 0. */
-  public static int lengthOfMark(byte[] bytes) {
+  public static int byteOrderMarkLength(byte[] bytes) {
     return startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
   }
 
   /** Describes an I/O error for a message, without the path. */
-  public static String reason(IOException e) {
+  public static String describeError(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "access denied";
     }

@@ -29,8 +29,8 @@ final class YamlText {
   private YamlText() {}
 
   /** Returns the text on one line, plain or in double quotes. */
-  static String onOneLine(String text) {
-    return isPlain(text) ? text : quoted(text);
+  static String formatOnOneLine(String text) {
+    return isPlain(text) ? text : doubleQuote(text);
   }
 
   /**
@@ -76,7 +76,7 @@ final class YamlText {
    */
   private static boolean startsPlain(String text) {
     char first = text.charAt(0);
-    if (isWord(first)) {
+    if (isLetterOrDigit(first)) {
       return true;
     }
     return switch (first) {
@@ -84,7 +84,7 @@ final class YamlText {
       case '-' ->
         text.length() > 1
             && !text.startsWith("---")
-            && (text.charAt(1) == '-' || isWord(text.charAt(1)));
+            && (text.charAt(1) == '-' || isLetterOrDigit(text.charAt(1)));
       case '.' -> text.length() > 1 && isLetter(text.charAt(1));
       default -> false;
     };
@@ -96,7 +96,7 @@ final class YamlText {
         : NUMBER.matcher(text).matches();
   }
 
-  private static boolean isWord(char c) {
+  private static boolean isLetterOrDigit(char c) {
     return isLetter(c) || c >= '0' && c <= '9';
   }
 
@@ -105,7 +105,7 @@ final class YamlText {
   }
 
   /** Double-quotes a string, using only JSON-compatible escapes. */
-  static String quoted(String text) {
+  static String doubleQuote(String text) {
     StringBuilder out = new StringBuilder(text.length() + 8).append('"');
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       int c = text.codePointAt(i);

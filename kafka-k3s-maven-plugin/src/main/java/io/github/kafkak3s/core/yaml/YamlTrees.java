@@ -27,12 +27,12 @@ public final class YamlTrees {
   }
 
   /** Converts a node like {@link #of(YamlNode)}, but keeps maps in document order. */
-  public static Object inOrder(YamlNode node) {
+  public static Object toOrderedTree(YamlNode node) {
     return of(node, LinkedHashMap::new);
   }
 
   /** Returns the value at a path of map keys, or null if there is none. */
-  public static Object at(Object tree, String... keys) {
+  public static Object valueAt(Object tree, String... keys) {
     Object value = tree;
     for (String key : keys) {
       value = value instanceof Map<?, ?> map ? map.get(key) : null;
@@ -52,10 +52,10 @@ public final class YamlTrees {
       return tree;
     }
     YamlScalar scalar = (YamlScalar) node;
-    return scalar.isPlain() ? typed(scalar) : scalar.text();
+    return scalar.isPlain() ? toTypedValue(scalar) : scalar.text();
   }
 
-  private static Object typed(YamlScalar scalar) {
+  private static Object toTypedValue(YamlScalar scalar) {
     String text = scalar.text();
     if (scalar.isNull()) {
       return null;

@@ -39,26 +39,27 @@ public final class YamlWriter {
   public static String write(Object tree) {
     YamlWriter writer = new YamlWriter();
     if (tree instanceof Map<?, ?> map && !map.isEmpty()) {
-      writer.map(map, 0);
+      writer.writeMap(map, 0);
     } else if (tree instanceof List<?> list && !list.isEmpty()) {
-      writer.list(list, 0);
+      writer.writeList(list, 0);
     } else {
-      writer.out.append(tree instanceof String text ? YamlText.onOneLine(text) : inline(tree));
+      writer.out.append(
+          tree instanceof String text ? YamlText.formatOnOneLine(text) : formatInline(tree));
       writer.out.append('\n');
     }
     return writer.out.toString();
   }
 
   /** Writes map entries. The caller has already indented the first key. */
-  private void map(Map<?, ?> map, int indent) {
+  private void writeMap(Map<?, ?> map, int indent) {
     Iterator<? extends Map.Entry<?, ?>> entries = map.entrySet().iterator();
     while (entries.hasNext()) {
       Map.Entry<?, ?> entry = entries.next();
       if (!(entry.getKey() instanceof String name)) {
         throw new IllegalArgumentException(
-            "a key must be a String, not " + described(entry.getKey()));
+            "a key must be a String, not " + describeValue(entry.getKey()));
       }
-      String key = YamlText.onOneLine(name);
+      String key = YamlText.formatOnOneLine(name);
       if (key.length() > MAX_SIMPLE_KEY_LENGTH) {
         out.append("? ").append(key).append('\n');
         indent(indent);
@@ -66,40 +67,40 @@ public final class YamlWriter {
         out.append(key);
       }
       out.append(':');
-      valueOfKey(entry.getValue(), indent);
+      writeMapValue(entry.getValue(), indent);
       if (entries.hasNext()) {
         indent(indent);
       }
     }
   }
 
-  private void valueOfKey(Object value, int indent) {
+  private void writeMapValue(Object value, int indent) {
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       out.append('\n');
       indent(indent + INDENT);
-      map(map, indent + INDENT);
+      writeMap(map, indent + INDENT);
     } else if (value instanceof List<?> list && !list.isEmpty()) {
       out.append('\n');
       indent(indent + INDENT);
-      list(list, indent + INDENT);
+      writeList(list, indent + INDENT);
     } else {
       out.append(' ');
-      scalar(value, indent + INDENT);
+      writeScalar(value, indent + INDENT);
     }
   }
 
   /** Writes list items. The caller has already indented the first dash. */
-  private void list(List<?> list, int indent) {
+  private void writeList(List<?> list, int indent) {
     Iterator<?> items = list.iterator();
     while (items.hasNext()) {
       Object item = items.next();
       out.append("- ");
       if (item instanceof Map<?, ?> map && !map.isEmpty()) {
-        map(map, indent + INDENT);
+        writeMap(map, indent + INDENT);
       } else if (item instanceof List<?> nested && !nested.isEmpty()) {
-        list(nested, indent + INDENT);
+        writeList(nested, indent + INDENT);
       } else {
-        scalar(item, indent + INDENT);
+        writeScalar(item, indent + INDENT);
       }
       if (items.hasNext()) {
         indent(indent);
@@ -107,17 +108,17 @@ public final class YamlWriter {
     }
   }
 
-  private void scalar(Object value, int indent) {
+  private void writeScalar(Object value, int indent) {
     if (!(value instanceof String text)) {
-      out.append(inline(value)).append('\n');
+      out.append(formatInline(value)).append('\n');
     } else if (YamlText.fitsBlock(text)) {
-      block(text, indent);
+      writeBlockScalar(text, indent);
     } else {
-      out.append(YamlText.onOneLine(text)).append('\n');
+      out.append(YamlText.formatOnOneLine(text)).append('\n');
     }
   }
 
-  private void block(String text, int indent) {
+  private void writeBlockScalar(String text, int indent) {
     out.append('|');
     if (text.charAt(0) == ' ') {
       out.append(INDENT);
@@ -145,7 +146,7 @@ public final class YamlWriter {
     out.append(" ".repeat(blanks));
   }
 
-  private static String inline(Object value) {
+  private static String formatInline(Object value) {
     if (value instanceof Map<?, ?>) {
       return "{}";
     }
@@ -161,22 +162,22 @@ public final class YamlWriter {
       return value.toString();
     }
     if (value instanceof BigDecimal decimal) {
-      return fraction(decimal);
+      return formatDecimal(decimal);
     }
     if (value instanceof Double || value instanceof Float) {
       double number = ((Number) value).doubleValue();
       if (Double.isFinite(number)) {
-        return fraction(new BigDecimal(value.toString()));
+        return formatDecimal(new BigDecimal(value.toString()));
       }
     }
-    throw new IllegalArgumentException("YAML text cannot hold " + described(value));
+    throw new IllegalArgumentException("YAML text cannot hold " + describeValue(value));
   }
 
   /**
    * Formats a decimal with a point and a signed exponent, so that YAML 1.1, YAML 1.2 and JSON read
    * the same number.
    */
-  private static String fraction(BigDecimal value) {
+  private static String formatDecimal(BigDecimal value) {
     BigDecimal number = value.stripTrailingZeros();
     if (Math.abs((long) number.scale()) <= MAX_ZEROS) {
       String plain = number.toPlainString();
@@ -192,7 +193,7 @@ public final class YamlWriter {
         + Math.abs(exponent);
   }
 
-  private static String described(Object value) {
+  private static String describeValue(Object value) {
     return value == null ? "null" : value.getClass().getName() + " " + value;
   }
 }

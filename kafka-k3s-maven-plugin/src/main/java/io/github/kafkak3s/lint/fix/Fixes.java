@@ -61,12 +61,12 @@ public final class Fixes {
       LintOutcome known = before;
       Optional<Finding> next = source.flatMap(read -> known.findings().stream()
           .filter(finding -> !refused.contains(finding))
-          .filter(finding -> edit(finding, known, read).isPresent())
+          .filter(finding -> findEdit(finding, known, read).isPresent())
           .findFirst());
       if (next.isEmpty()) {
         break;
       }
-      String candidate = edit(next.get(), known, source.get()).orElseThrow().apply(now);
+      String candidate = findEdit(next.get(), known, source.get()).orElseThrow().apply(now);
       LintOutcome after = judge.apply(candidate);
       if (after.isBetterThan(before)) {
         fixed.add(next.get());
@@ -80,39 +80,39 @@ public final class Fixes {
     return new Fixed(now, fixed);
   }
 
-  private Optional<Edit> edit(Finding finding, LintOutcome judgement, SourceText source) {
+  private Optional<Edit> findEdit(Finding finding, LintOutcome judgement, SourceText source) {
     if (!finding.place().file().equals(file)) {
       return Optional.empty();
     }
     if (finding.rule().equals(InputRules.UNUSED_SUPPRESSION)) {
       return judgement.unneeded().contains(finding.place())
-          ? without(finding.place(), source)
+          ? removalEdit(finding.place(), source)
           : Optional.empty();
     }
-    return finding.fix().flatMap(fix -> edit(fix, finding.place(), source));
+    return finding.fix().flatMap(fix -> findEdit(fix, finding.place(), source));
   }
 
-  private static Optional<Edit> edit(Fix fix, Place place, SourceText source) {
-    String name = SourceText.name(place.pointer());
-    Optional<YamlScalar> scalar = source.scalar(place.pointer());
+  private static Optional<Edit> findEdit(Fix fix, Place place, SourceText source) {
+    String name = SourceText.lastToken(place.pointer());
+    Optional<YamlScalar> scalar = source.scalarAt(place.pointer());
     if (fix instanceof Fix.Replace replace) {
       return scalar
           .filter(each -> name.equals(replace.name()))
-          .flatMap(each -> source.replaced(each, replace.value()));
+          .flatMap(each -> source.replaceScalarEdit(each, replace.value()));
     }
     if (fix instanceof Fix.Decrement decrement) {
       return scalar
           .filter(each -> name.equals(decrement.name()))
           .filter(each -> each.text().matches("[3-9]"))
-          .flatMap(
-              each -> source.replaced(each, Integer.toString(Integer.parseInt(each.text()) - 1)));
+          .flatMap(each ->
+              source.replaceScalarEdit(each, Integer.toString(Integer.parseInt(each.text()) - 1)));
     }
-    return without(place, source);
+    return removalEdit(place, source);
   }
 
-  private static Optional<Edit> without(Place place, SourceText source) {
+  private static Optional<Edit> removalEdit(Place place, SourceText source) {
     return place.pointer().isEmpty()
-        ? source.withoutComment(place.line(), place.column())
-        : source.withoutEntry(place.pointer());
+        ? source.removeCommentEdit(place.line(), place.column())
+        : source.removeEntryEdit(place.pointer());
   }
 }

@@ -28,7 +28,7 @@ final class SourceText {
   }
 
   /** Returns an edit that replaces an unquoted scalar, or empty if the scalar is quoted. */
-  Optional<Edit> replaced(YamlScalar scalar, String replacement) {
+  Optional<Edit> replaceScalarEdit(YamlScalar scalar, String replacement) {
     int start = offset(scalar.line(), scalar.column());
     boolean isThere = scalar.isPlain() && start >= 0 && text.startsWith(scalar.text(), start);
     return isThere
@@ -37,20 +37,20 @@ final class SourceText {
   }
 
   /** Returns the scalar at a JSON pointer. */
-  Optional<YamlScalar> scalar(String pointer) {
+  Optional<YamlScalar> scalarAt(String pointer) {
     return root.at(JsonPointer.tokens(pointer).toArray(String[]::new)) instanceof YamlScalar scalar
         ? Optional.of(scalar)
         : Optional.empty();
   }
 
   /** Returns the last token of a JSON pointer, or an empty string for the root. */
-  static String name(String pointer) {
+  static String lastToken(String pointer) {
     List<String> steps = JsonPointer.tokens(pointer);
     return steps.isEmpty() ? "" : steps.get(steps.size() - 1);
   }
 
   /** Returns an edit that removes a comment, including its line if the comment is alone on it. */
-  Optional<Edit> withoutComment(int line, int column) {
+  Optional<Edit> removeCommentEdit(int line, int column) {
     int hash = offset(line, column);
     if (hash < 0 || hash >= text.length() || text.charAt(hash) != '#') {
       return Optional.empty();
@@ -70,8 +70,8 @@ final class SourceText {
    * Returns an edit that removes a single-line map entry and any parent maps that would become
    * empty. Returns empty if the entry shares its line or spans several lines.
    */
-  Optional<Edit> withoutEntry(String pointer) {
-    List<YamlMap.Entry> path = path(pointer);
+  Optional<Edit> removeEntryEdit(String pointer) {
+    List<YamlMap.Entry> path = entriesAlong(pointer);
     if (path.isEmpty()) {
       return Optional.empty();
     }
@@ -81,13 +81,13 @@ final class SourceText {
       return Optional.empty();
     }
     int first = last;
-    while (first > 1 && isOnlyBelow(path.get(first - 1), path.get(first))) {
+    while (first > 1 && isOnlyChildOnNextLine(path.get(first - 1), path.get(first))) {
       first--;
     }
     return Optional.of(new Edit(lineStart(path.get(first).key().line()), lineStart(line + 1), ""));
   }
 
-  private boolean isOnlyBelow(YamlMap.Entry parent, YamlMap.Entry child) {
+  private boolean isOnlyChildOnNextLine(YamlMap.Entry parent, YamlMap.Entry child) {
     return parent.value() instanceof YamlMap map
         && map.entries().size() == 1
         && parent.key().line() == child.key().line() - 1
@@ -98,7 +98,7 @@ final class SourceText {
    * Returns the map entries along a pointer, or an empty list if the path crosses a list or does
    * not exist.
    */
-  private List<YamlMap.Entry> path(String pointer) {
+  private List<YamlMap.Entry> entriesAlong(String pointer) {
     List<YamlMap.Entry> path = new ArrayList<>();
     YamlNode here = root;
     for (String step : JsonPointer.tokens(pointer)) {

@@ -31,7 +31,7 @@ final class AntiAffinity {
   /**
    * Returns whether {@code workload} has required anti-affinity against the pods of {@code other}.
    */
-  static boolean refuses(Workload workload, Workload other, String topologyKey) {
+  static boolean hasAntiAffinityAgainst(Workload workload, Workload other, String topologyKey) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
       boolean isOfKey = term.textAt("topologyKey").equals(topologyKey);
       // Terms with other namespaces or run-time label keys are not supported.
@@ -49,7 +49,7 @@ final class AntiAffinity {
   }
 
   /** Returns the hard spread constraints of a workload. */
-  static List<Spread> spreads(Workload workload) {
+  static List<Spread> hardSpreadConstraints(Workload workload) {
     List<Spread> spreads = new ArrayList<>();
     for (YamlNode each : workload.podSpec().itemsAt("topologySpreadConstraints")) {
       String skew = each.textAt("maxSkew");
@@ -57,7 +57,7 @@ final class AntiAffinity {
           && each.at("labelSelector") != null
           && each.itemsAt("matchLabelKeys").isEmpty()
           && skew.length() < 4
-          && Digits.only(skew);
+          && Digits.containsOnlyDigits(skew);
       if (isHard) {
         spreads.add(new Spread(
             each.textAt("topologyKey"),

@@ -27,11 +27,11 @@ final class Drain {
    * @param weight the non-negative severity of losing a set of pods
    */
   int[] most(int[] pods, ToIntFunction<int[]> weight) {
-    take(pods, new int[pods.length], 0, weight);
+    searchEvictions(pods, new int[pods.length], 0, weight);
     return best;
   }
 
-  private void take(int[] pods, int[] taken, int kind, ToIntFunction<int[]> weight) {
+  private void searchEvictions(int[] pods, int[] taken, int kind, ToIntFunction<int[]> weight) {
     if (kind == pods.length) {
       if (weight.applyAsInt(taken) > most && packing.fitsOnOneNode(taken)) {
         most = weight.applyAsInt(taken);
@@ -47,7 +47,7 @@ final class Drain {
       if (budget >= 0) {
         left[budget] -= count;
       }
-      take(pods, taken, kind + 1, weight);
+      searchEvictions(pods, taken, kind + 1, weight);
       if (budget >= 0) {
         left[budget] += count;
       }

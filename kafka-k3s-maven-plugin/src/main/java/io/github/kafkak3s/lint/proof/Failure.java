@@ -18,7 +18,7 @@ public enum Failure {
   DRAIN;
 
   /** Returns the name used in reports. */
-  public String word() {
+  public String reportName() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

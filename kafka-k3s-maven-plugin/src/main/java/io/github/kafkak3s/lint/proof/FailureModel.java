@@ -40,7 +40,7 @@ record FailureModel(
   }
 
   /** Returns whether all facts needed to evaluate the given guarantee are known. */
-  boolean knows(Promise promise) {
+  boolean canEvaluate(Promise promise) {
     return switch (promise) {
       case CONTROL -> voters.isPresent();
       case WRITES, READS -> voters.isPresent() && topics.isPresent();
@@ -51,35 +51,35 @@ record FailureModel(
 
   /**
    * Visits every minimal set of pods whose loss breaks the given guarantee, and possibly some
-   * supersets. Requires that {@link #knows} is true for the guarantee.
+   * supersets. Requires that {@link #canEvaluate} is true for the guarantee.
    *
    * @return whether the enumeration was complete
    */
   boolean visitBreakingSets(Promise promise, Visitor visitor) {
     SmallestSets sets = new SmallestSets(sizes());
     switch (promise) {
-      case CONTROL -> ofQuorum(sets, visitor);
+      case CONTROL -> visitQuorumLosses(sets, visitor);
       case WRITES -> {
-        ofQuorum(sets, visitor);
+        visitQuorumLosses(sets, visitor);
         for (Topics each : topics.orElseThrow()) {
-          ofTopics(sets, each, each.replicas() - each.minIsr() + 1, visitor);
+          visitReplicaLosses(sets, each, each.replicas() - each.minIsr() + 1, visitor);
         }
       }
       case READS -> {
         // Only leader elections need the quorum, so reads break only if a broker fails as well.
-        ofQuorum(sets, (pods, cause) -> withBroker(pods, cause, visitor));
+        visitQuorumLosses(sets, (pods, cause) -> visitWithFailedBroker(pods, cause, visitor));
         for (Topics each : topics.orElseThrow()) {
-          ofTopics(sets, each, each.replicas(), visitor);
+          visitReplicaLosses(sets, each, each.replicas(), visitor);
         }
       }
       case DURABILITY -> {
         if (isErased.orElseThrow()) {
-          ofQuorum(sets, visitor);
+          visitQuorumLosses(sets, visitor);
         }
         for (Topics each : topics.orElseThrow()) {
           // A topic that cannot be created has no data to lose.
           if (each.replicas() <= brokers()) {
-            ofTopics(sets, each, each.replicas(), visitor);
+            visitReplicaLosses(sets, each, each.replicas(), visitor);
           }
         }
       }
@@ -88,17 +88,17 @@ record FailureModel(
   }
 
   /** Visits the smallest sets of voters whose loss leaves the quorum without a majority. */
-  private void ofQuorum(SmallestSets sets, Visitor visitor) {
+  private void visitQuorumLosses(SmallestSets sets, Visitor visitor) {
     int all = voters.orElseThrow();
     int majority = all / 2 + 1;
     long bits = 0;
     for (int kind = 0; kind < kinds.size(); kind++) {
       bits |= kinds.get(kind).isVoter() ? 1L << kind : 0;
     }
-    sets.each(bits, all - majority + 1, pods -> visitor.visit(pods, Cause.QUORUM));
+    sets.forEachSet(bits, all - majority + 1, pods -> visitor.visit(pods, Cause.QUORUM));
   }
 
-  private void withBroker(int[] pods, Cause cause, Visitor visitor) {
+  private void visitWithFailedBroker(int[] pods, Cause cause, Visitor visitor) {
     for (int kind = 0; kind < pods.length; kind++) {
       if (kinds.get(kind).isBroker() && pods[kind] > 0) {
         visitor.visit(pods, cause);
@@ -119,8 +119,8 @@ record FailureModel(
    *
    * @param lost the number of lost replicas that breaks the promise
    */
-  private void ofTopics(SmallestSets sets, Topics each, int lost, Visitor visitor) {
-    int[] inRack = new int[racks()];
+  private void visitReplicaLosses(SmallestSets sets, Topics each, int lost, Visitor visitor) {
+    int[] inRack = new int[countRacks()];
     long bits = 0;
     for (int kind = 0; kind < kinds.size(); kind++) {
       if (kinds.get(kind).isBroker()) {
@@ -134,7 +134,7 @@ record FailureModel(
     }
     ReplicaPlacement placement = new ReplicaPlacement(inRack, each.replicas());
     int[] held = new int[inRack.length];
-    sets.each(bits, lost, pods -> {
+    sets.forEachSet(bits, lost, pods -> {
       Arrays.fill(held, 0);
       for (int kind = 0; kind < pods.length; kind++) {
         if (pods[kind] > 0) {
@@ -165,7 +165,7 @@ record FailureModel(
     return brokers;
   }
 
-  private int racks() {
+  private int countRacks() {
     int racks = 0;
     for (PodGroup kind : kinds) {
       racks = Math.max(racks, kind.isBroker() ? kind.rack() + 1 : 0);

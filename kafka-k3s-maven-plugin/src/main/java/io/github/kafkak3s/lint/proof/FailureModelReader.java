@@ -38,7 +38,7 @@ final class FailureModelReader {
     for (DisruptionBudget budget : bundle.budgets()) {
       if (workloads.stream().anyMatch(budget::covers)) {
         budgets.add(budget);
-        evictable.add(budget.evictable(budget.pods(bundle.workloads())));
+        evictable.add(budget.maxEvictablePods(budget.countSelectedPods(bundle.workloads())));
       }
     }
     this.voterIds = cluster.voters().isPresent() ? cluster.voters().get().ids() : Set.of();
@@ -70,7 +70,7 @@ final class FailureModelReader {
     if (evictable.contains(OptionalInt.empty())) {
       return Optional.of("a PodDisruptionBudget cannot be read");
     }
-    if (hasUnusedFactor() && createdTopics().isEmpty()) {
+    if (hasUnusedDefaultReplicationFactor() && createdTopics().isEmpty()) {
       return Optional.of("clients create the topics, and choose their replication factor");
     }
     return cluster.brokers().isEmpty() ? Optional.of("no broker is known") : Optional.empty();
@@ -87,7 +87,7 @@ final class FailureModelReader {
     }
     for (KafkaNode node : cluster.controllers()) {
       Optional<NodeOption> servers =
-          node.declared().explicit("controller.quorum.bootstrap.servers");
+          node.declared().findExplicit("controller.quorum.bootstrap.servers");
       if (unknowns.isEmpty() && servers.isPresent() && !isVoter(node)) {
         unknowns.add(
             new Unresolved(
@@ -115,7 +115,7 @@ final class FailureModelReader {
           isVoter(node),
           rack(node),
           isVolatile(node),
-          budget(node));
+          budgetIndexOf(node));
       alike.computeIfAbsent(key, each -> new ArrayList<>()).add(node);
     }
     if (alike.size() > Long.SIZE) {
@@ -135,7 +135,7 @@ final class FailureModelReader {
           racks.indexOf(rack(first)),
           workloads.indexOf(first.workload()),
           isVolatile(first),
-          budget(first)));
+          budgetIndexOf(first)));
     }
     return new TopologyReader(workloads, bundle.context().schedulableNodes())
         .read(kinds)
@@ -144,16 +144,20 @@ final class FailureModelReader {
             topology,
             workloads.stream().mapToInt(RollingUpdate::podsAtOnce).toArray(),
             evictable.stream().mapToInt(OptionalInt::orElseThrow).toArray(),
-            Topics.of(cluster, bundle.context().minIsr(), createdTopics(), !hasUnusedFactor()),
+            Topics.of(
+                cluster,
+                bundle.context().minIsr(),
+                createdTopics(),
+                !hasUnusedDefaultReplicationFactor()),
             voters(),
-            isErased(),
+            reformatsEmptyDisks(),
             areRacksKnown()));
   }
 
   /**
    * Returns whether {@code default.replication.factor} is 1 but no known topic uses that default.
    */
-  private boolean hasUnusedFactor() {
+  private boolean hasUnusedDefaultReplicationFactor() {
     for (KafkaNode broker : cluster.brokers()) {
       if (broker.declared().number("default.replication.factor").orElse(0L) != 1
           || broker.declared().number("offsets.topic.replication.factor").orElse(0L) == 1
@@ -171,7 +175,7 @@ final class FailureModelReader {
   private List<TopicCall> createdTopics() {
     List<TopicCall> made = new ArrayList<>();
     if (bundle.clusters().size() == 1) {
-      made.addAll(TopicCall.declared(bundle));
+      made.addAll(TopicCall.findProvisionedTopics(bundle));
       made.addAll(bundle.topicCalls());
     }
     return made;
@@ -190,7 +194,7 @@ final class FailureModelReader {
     return !node.logDirectories().stream().allMatch(LogDirectory::isPersistent);
   }
 
-  private int budget(KafkaNode node) {
+  private int budgetIndexOf(KafkaNode node) {
     int found = PodGroup.FREE;
     for (int i = 0; i < budgets.size(); i++) {
       if (budgets.get(i).covers(node.workload(), node.index())) {
@@ -211,7 +215,7 @@ final class FailureModelReader {
         : OptionalInt.empty();
   }
 
-  private Optional<Boolean> isErased() {
+  private Optional<Boolean> reformatsEmptyDisks() {
     boolean isErased = false;
     for (KafkaNode node : cluster.controllers()) {
       FormatCommand format = node.format();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * A smallest set of failures that breaks a guarantee, such as availability for writes.
  *
  * @param size the number of failures; 0 if the guarantee is always broken, or is broken by the
- * rolling update or drain alone
+ *     rolling update or drain alone
  * @param planned the pods that a rolling update or drain takes down
  * @param failed the pods lost in each failure
  */
@@ -25,7 +25,7 @@ public record MinimalFailure(
    * Returns the number of failures that the cluster tolerates, or -1 if the guarantee is broken
    * without any failure.
    */
-  public int tolerated() {
+  public int toleratedFailures() {
     return size - 1;
   }
 
@@ -40,8 +40,8 @@ public record MinimalFailure(
    * @param failure the type of failure
    * @param areDisksLost whether the failed pods also lose their disks
    */
-  String when(Failure failure, boolean areDisksLost) {
-    String names = phrase(failed.stream().flatMap(List::stream).toList());
+  String describeCondition(Failure failure, boolean areDisksLost) {
+    String names = joinNames(failed.stream().flatMap(List::stream).toList());
     boolean isOne = pods().size() - planned.size() == 1;
     String fate = areDisksLost
         ? (isOne ? " loses its disk" : " lose their disks")
@@ -52,23 +52,23 @@ public record MinimalFailure(
         size == 0
             ? "even when nothing fails"
             : size == 1
-                ? "when a %s that runs %s fails".formatted(failure.word(), names)
-                : "when %s %ss that run %s fail".formatted(size, failure.word(), names);
+                ? "when a %s that runs %s fails".formatted(failure.reportName(), names)
+                : "when %s %ss that run %s fail".formatted(size, failure.reportName(), names);
       case ROLL, DRAIN -> {
         boolean isRoll = failure == Failure.ROLL;
         String event = planned.isEmpty()
             ? "during " + (isRoll ? "an update" : "a drain")
-            : "while " + (isRoll ? "an update restarts " : "a drain evicts ") + phrase(planned);
+            : "while " + (isRoll ? "an update restarts " : "a drain evicts ") + joinNames(planned);
         yield size == 0 ? event : event + " and " + names + fate;
       }
     };
   }
 
   /** Joins names into a phrase such as {@code kafka-1 and kafka-2}. Long lists are truncated. */
-  public static String phrase(List<String> names) {
+  public static String joinNames(List<String> names) {
     return names.size() > MAX_NAMES + 1
         ? String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES)
             + " more"
-        : Texts.listed(names);
+        : Texts.joinWithAnd(names);
   }
 }

@@ -45,9 +45,9 @@ final class Packing {
    * @return the pod counts per group for each node, or null if more nodes are needed or the cluster
    *     cannot be scheduled
    */
-  List<int[]> nodes(int[] pods, int most) {
+  List<int[]> packOntoNodes(int[] pods, int most) {
     Search search = new Search(pods, -1L, most, false);
-    search.put(0, 0);
+    search.placeRemainingPods(0, 0);
     isTruncated |= search.steps < 0;
     return search.best;
   }
@@ -56,7 +56,7 @@ final class Packing {
   boolean fitsOnOneNode(int[] pods) {
     Boolean known = together.get(IntBuffer.wrap(pods));
     if (known == null) {
-      known = nodes(pods, 1) != null;
+      known = packOntoNodes(pods, 1) != null;
       together.put(IntBuffer.wrap(pods.clone()), known);
     }
     return known;
@@ -64,9 +64,9 @@ final class Packing {
 
   /**
    * Places the given pods in as few zones as possible. The result has the same form as for
-   * {@link #nodes}.
+   * {@link #packOntoNodes}.
    */
-  List<int[]> zones(int[] pods, int most) {
+  List<int[]> packIntoZones(int[] pods, int most) {
     int zones = topology.zones().size();
     if (zones > MAX_ZONES) {
       isTruncated = true;
@@ -74,7 +74,8 @@ final class Packing {
     }
     for (int count = 0; count <= Math.min(most, zones); count++) {
       for (int chosen = 0; chosen < 1 << zones; chosen++) {
-        List<int[]> held = Integer.bitCount(chosen) == count ? inZones(pods, chosen) : null;
+        List<int[]> held =
+            Integer.bitCount(chosen) == count ? packIntoChosenZones(pods, chosen) : null;
         if (held != null) {
           return held;
         }
@@ -83,13 +84,13 @@ final class Packing {
     return null;
   }
 
-  private List<int[]> inZones(int[] pods, int chosen) {
+  private List<int[]> packIntoChosenZones(int[] pods, int chosen) {
     long nodes = 0;
     for (int zone = 0; zone < topology.zones().size(); zone++) {
       nodes |= (chosen >>> zone & 1) != 0 ? topology.nodesOf(zone) : 0;
     }
     Search search = new Search(pods, nodes, Topology.ANY_NUMBER, true);
-    search.put(0, 0);
+    search.placeRemainingPods(0, 0);
     isTruncated |= search.steps < 0;
     if (search.best == null) {
       return null;
@@ -163,7 +164,7 @@ final class Packing {
      * @param first the first used node to try; this skips permutations of interchangeable pods
      * @return whether the search is finished
      */
-    boolean put(int next, int first) {
+    boolean placeRemainingPods(int next, int first) {
       boolean isCounted = next < chosen;
       if (--steps < 0 || (isCounted || next == chosen) && held.size() > most) {
         return steps < 0;
@@ -175,24 +176,24 @@ final class Packing {
           found.add(each.clone());
         }
         List<Integer> foundGround = List.copyOf(ground);
-        if ((next == order.length || putOne(next, 0)) && steps >= 0) {
+        if ((next == order.length || placeNextPod(next, 0)) && steps >= 0) {
           best = found;
           bestGround = foundGround;
           most = found.size() - 1;
         }
         return steps < 0 || isAnyEnough && best != null;
       }
-      return next == order.length || putOne(next, first);
+      return next == order.length || placeNextPod(next, first);
     }
 
-    private boolean putOne(int next, int first) {
+    private boolean placeNextPod(int next, int first) {
       int kind = order[next];
       boolean isRepeated = next + 1 != chosen && next + 1 < order.length && order[next + 1] == kind;
       long nodes = topology.runsOn()[kind] & (next < chosen ? allowed : -1L);
       for (int i = first; i < held.size(); i++) {
         if ((nodes >>> ground.get(i) & 1) != 0 && add(ground.get(i), held.get(i), kind)) {
-          boolean isOver = put(next + 1, isRepeated ? i : 0);
-          take(ground.get(i), held.get(i), kind);
+          boolean isOver = placeRemainingPods(next + 1, isRepeated ? i : 0);
+          removePod(ground.get(i), held.get(i), kind);
           if (isOver) {
             return true;
           }
@@ -200,14 +201,15 @@ final class Packing {
       }
       for (; nodes != 0; nodes &= nodes - 1) {
         int node = Long.numberOfTrailingZeros(nodes);
-        if (used[node] < topology.nodes().get(node).count() && open(next, node, isRepeated)) {
+        if (used[node] < topology.nodes().get(node).count()
+            && placeOnNewNode(next, node, isRepeated)) {
           return true;
         }
       }
       return false;
     }
 
-    private boolean open(int next, int node, boolean isRepeated) {
+    private boolean placeOnNewNode(int next, int node, boolean isRepeated) {
       int[] pods = new int[all.length];
       if (!add(node, pods, order[next])) {
         return false;
@@ -215,19 +217,19 @@ final class Packing {
       used[node]++;
       held.add(pods);
       ground.add(node);
-      boolean isOver = put(next + 1, isRepeated ? held.size() - 1 : 0);
+      boolean isOver = placeRemainingPods(next + 1, isRepeated ? held.size() - 1 : 0);
       held.remove(held.size() - 1);
       ground.remove(ground.size() - 1);
       used[node]--;
-      take(node, pods, order[next]);
+      removePod(node, pods, order[next]);
       return isOver;
     }
 
     /** Adds a pod to a node. Returns false if a scheduling rule forbids it. */
     private boolean add(int node, int[] pods, int kind) {
       int zone = topology.nodes().get(node).zone();
-      if (isRefused(pods, topology.nodeConflicts()[kind])
-          || zone >= 0 && isRefused(inZone[zone], topology.zoneConflicts()[kind])) {
+      if (hasConflictingPod(pods, topology.nodeConflicts()[kind])
+          || zone >= 0 && hasConflictingPod(inZone[zone], topology.zoneConflicts()[kind])) {
         return false;
       }
       pods[kind]++;
@@ -237,12 +239,12 @@ final class Packing {
         isAdmitted &= admits(topology.zoneCaps(), inZone[zone]);
       }
       if (!isAdmitted) {
-        take(node, pods, kind);
+        removePod(node, pods, kind);
       }
       return isAdmitted;
     }
 
-    private void take(int node, int[] pods, int kind) {
+    private void removePod(int node, int[] pods, int kind) {
       int zone = topology.nodes().get(node).zone();
       pods[kind]--;
       if (zone >= 0) {
@@ -259,7 +261,7 @@ final class Packing {
     return sum;
   }
 
-  private static boolean isRefused(int[] pods, long apart) {
+  private static boolean hasConflictingPod(int[] pods, long apart) {
     for (long left = apart; left != 0; left &= left - 1) {
       if (pods[Long.numberOfTrailingZeros(left)] > 0) {
         return true;

@@ -102,8 +102,8 @@ public record Proof(
     return new Proof(
         bundle
             .set()
-            .builder()
-            .filter(builder -> !isBeside(builder, first.object()))
+            .findModifyingKustomization()
+            .filter(builder -> !isInSameDirectory(builder, first.object()))
             .orElse(first.object())
             .file(),
         cluster.name(),
@@ -118,7 +118,7 @@ public record Proof(
         model.isPresent() ? breaks(model.get()) : Map.of());
   }
 
-  private static boolean isBeside(K8sObject one, K8sObject other) {
+  private static boolean isInSameDirectory(K8sObject one, K8sObject other) {
     return FileNames.directory(one.file()).equals(FileNames.directory(other.file()));
   }
 
@@ -135,7 +135,7 @@ public record Proof(
   static Map<Promise, Map<Failure, MinimalFailure>> breaks(FailureModel model) {
     Map<Promise, Map<Failure, MinimalFailure>> breaks = new EnumMap<>(Promise.class);
     for (Promise promise : Promise.values()) {
-      breaks.put(promise, Prover.smallest(model, promise));
+      breaks.put(promise, Prover.findSmallestFailures(model, promise));
     }
     return breaks;
   }
@@ -144,23 +144,24 @@ public record Proof(
    * Returns the smallest failure of the given type that breaks the given guarantee, or empty if
    * unknown.
    */
-  public Optional<MinimalFailure> smallest(Promise promise, Failure failure) {
+  public Optional<MinimalFailure> smallestFailure(Promise promise, Failure failure) {
     return Optional.ofNullable(breaks.getOrDefault(promise, Map.of()).get(failure));
   }
 
   /**
    * Describes the smallest failure, such as {@code writes stop when kafka-1 and kafka-2 are down}.
    */
-  public String sentence(Promise promise, Failure failure) {
-    return ProofSentences.sentence(promise, failure, smallest(promise, failure).orElseThrow());
+  public String describeFailure(Promise promise, Failure failure) {
+    return ProofSentences.describeFailure(
+        promise, failure, smallestFailure(promise, failure).orElseThrow());
   }
 
   /**
    * Describes the failures that break the cluster, such as {@code writes and reads stop when …}.
    * Adds caveats about existing topics and the OAuth provider if they apply.
    */
-  public List<String> sentences() {
-    List<String> sentences = new ArrayList<>(ProofSentences.sentences(breaks));
+  public List<String> describeFailures() {
+    List<String> sentences = new ArrayList<>(ProofSentences.describeFailures(breaks));
     if (brokers > 1
         && !isForAllTopics
         && !breaks.getOrDefault(Promise.WRITES, Map.of()).isEmpty()) {

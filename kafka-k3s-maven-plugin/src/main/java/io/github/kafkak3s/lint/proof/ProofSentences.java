@@ -19,17 +19,19 @@ final class ProofSentences {
    * Describes a failure that breaks a guarantee, such as {@code writes stop when a-1 and a-2 are
    * down}.
    */
-  static String sentence(Promise promise, Failure failure, MinimalFailure smallest) {
-    String broken =
-        promise == Promise.DURABILITY ? "acknowledged records are lost" : stop(List.of(promise));
-    return broken + " " + smallest.when(failure, promise == Promise.DURABILITY) + cause(smallest);
+  static String describeFailure(Promise promise, Failure failure, MinimalFailure smallest) {
+    String broken = promise == Promise.DURABILITY
+        ? "acknowledged records are lost"
+        : describeOutage(List.of(promise));
+    return broken + " " + smallest.describeCondition(failure, promise == Promise.DURABILITY)
+        + affectedTopicsSuffix(smallest);
   }
 
   /**
    * Describes the smallest pod failure that breaks each guarantee. Other types of failure are
    * described only if fewer of them are needed to break the guarantee.
    */
-  static List<String> sentences(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
+  static List<String> describeFailures(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
     List<String> sentences = new ArrayList<>();
     for (Failure failure : Failure.values()) {
       Map<String, List<Promise>> together = new LinkedHashMap<>();
@@ -38,16 +40,17 @@ final class ProofSentences {
         if (isReported(failure, found)) {
           MinimalFailure smallest = found.get(failure);
           if (promise == Promise.DURABILITY) {
-            alone.put(promise, sentence(promise, failure, smallest));
+            alone.put(promise, describeFailure(promise, failure, smallest));
           } else {
             together
                 .computeIfAbsent(
-                    smallest.when(failure, false) + cause(smallest), key -> new ArrayList<>())
+                    smallest.describeCondition(failure, false) + affectedTopicsSuffix(smallest),
+                    key -> new ArrayList<>())
                 .add(promise);
           }
         }
       });
-      together.forEach((when, promises) -> sentences.add(stop(promises) + " " + when));
+      together.forEach((when, promises) -> sentences.add(describeOutage(promises) + " " + when));
       sentences.addAll(alone.values());
     }
     return sentences;
@@ -57,7 +60,7 @@ final class ProofSentences {
    * Names the affected topics. Returns an empty string for the quorum, since the sentence already
    * names its pods.
    */
-  private static String cause(MinimalFailure smallest) {
+  private static String affectedTopicsSuffix(MinimalFailure smallest) {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().what() + ")";
   }
 
@@ -88,11 +91,11 @@ final class ProofSentences {
     return isSooner && pods.size() > 0;
   }
 
-  private static String stop(List<Promise> promises) {
+  private static String describeOutage(List<Promise> promises) {
     List<String> subjects = promises.stream()
-        .map(promise -> promise == Promise.CONTROL ? ELECTION : promise.word())
+        .map(promise -> promise == Promise.CONTROL ? ELECTION : promise.displayName())
         .toList();
-    return MinimalFailure.phrase(subjects)
+    return MinimalFailure.joinNames(subjects)
         + (promises.equals(List.of(Promise.CONTROL)) ? " stops" : " stop");
   }
 }

@@ -27,9 +27,9 @@ final class Prover {
   }
 
   /** Returns the smallest failure of each type, omitting unknown results. */
-  static Map<Failure, MinimalFailure> smallest(FailureModel model, Promise promise) {
+  static Map<Failure, MinimalFailure> findSmallestFailures(FailureModel model, Promise promise) {
     Map<Failure, MinimalFailure> known = new EnumMap<>(Failure.class);
-    if (!model.knows(promise)) {
+    if (!model.canEvaluate(promise)) {
       return known;
     }
     Prover prover = new Prover(model, promise);
@@ -57,44 +57,46 @@ final class Prover {
 
   private void recordBreakingSet(int[] pods, Cause cause) {
     int total = Packing.sum(pods);
-    keep(Failure.POD, total, new int[pods.length], singles(pods), cause);
-    lower(Failure.POD, total);
+    keepIfSmaller(Failure.POD, total, new int[pods.length], splitIntoSinglePods(pods), cause);
+    lowerGuaranteedBound(Failure.POD, total);
     recordNodeFailures(pods, total, cause);
     recordZoneFailures(pods, cause);
-    recordPlannedDowntime(Failure.ROLL, pods, total, rolled(pods), cause);
-    int[] drained = new Drain(model, packing).most(pods, away -> Packing.sum(missing(away, cause)));
+    recordPlannedDowntime(Failure.ROLL, pods, total, podsDownInRollingUpdate(pods), cause);
+    int[] drained =
+        new Drain(model, packing).most(pods, away -> Packing.sum(podsCountedAsLost(away, cause)));
     if (drained != null) {
       recordPlannedDowntime(Failure.DRAIN, pods, total, drained, cause);
     }
   }
 
-  private void keep(Failure failure, int size, int[] planned, List<int[]> failed, Cause cause) {
+  private void keepIfSmaller(
+      Failure failure, int size, int[] planned, List<int[]> failed, Cause cause) {
     MinimalFailure known = worst.get(failure);
     if (known == null || size < known.size()) {
-      worst.put(failure, named(size, planned, failed, cause));
+      worst.put(failure, toMinimalFailure(size, planned, failed, cause));
     }
   }
 
-  private void lower(Failure failure, int size) {
+  private void lowerGuaranteedBound(Failure failure, int size) {
     sure.put(failure, Math.min(size, sure.getOrDefault(failure, size)));
   }
 
   /** Returns the largest failure count that would improve on the best result so far. */
-  private static int below(Integer known) {
+  private static int maxImprovingCount(Integer known) {
     return known == null ? Topology.ANY_NUMBER : known - 1;
   }
 
   private void recordNodeFailures(int[] pods, int total, Cause cause) {
     MinimalFailure known = worst.get(Failure.NODE);
-    int bound = below(known == null ? null : known.size());
-    List<int[]> nodes = bound < 0 ? null : packing.nodes(pods, bound);
+    int bound = maxImprovingCount(known == null ? null : known.size());
+    List<int[]> nodes = bound < 0 ? null : packing.packOntoNodes(pods, bound);
     if (nodes != null) {
-      keep(Failure.NODE, nodes.size(), new int[pods.length], nodes, cause);
+      keepIfSmaller(Failure.NODE, nodes.size(), new int[pods.length], nodes, cause);
     }
     if (!model.topology().isKnown()) {
-      lower(Failure.NODE, total);
+      lowerGuaranteedBound(Failure.NODE, total);
     } else if (nodes != null) {
-      lower(Failure.NODE, nodes.size());
+      lowerGuaranteedBound(Failure.NODE, nodes.size());
     }
   }
 
@@ -110,13 +112,13 @@ final class Prover {
       isSure = kind == pods.length - 1;
     }
     MinimalFailure known = worst.get(Failure.ZONE);
-    int bound =
-        below(isSure ? sure.get(Failure.ZONE) : known == null ? null : (Integer) known.size());
-    List<int[]> zones = bound < 0 ? null : packing.zones(pods, bound);
+    int bound = maxImprovingCount(
+        isSure ? sure.get(Failure.ZONE) : known == null ? null : (Integer) known.size());
+    List<int[]> zones = bound < 0 ? null : packing.packIntoZones(pods, bound);
     if (zones != null) {
-      keep(Failure.ZONE, zones.size(), new int[pods.length], zones, cause);
+      keepIfSmaller(Failure.ZONE, zones.size(), new int[pods.length], zones, cause);
       if (isSure) {
-        lower(Failure.ZONE, zones.size());
+        lowerGuaranteedBound(Failure.ZONE, zones.size());
       }
     }
   }
@@ -124,15 +126,15 @@ final class Prover {
   /** Records how many more pods must fail while a rolling update or drain has taken others down. */
   private void recordPlannedDowntime(
       Failure failure, int[] pods, int total, int[] away, Cause cause) {
-    int[] planned = missing(away, cause);
+    int[] planned = podsCountedAsLost(away, cause);
     int count = Packing.sum(planned);
     int[] rest = pods.clone();
     for (int kind = 0; kind < rest.length; kind++) {
       rest[kind] -= planned[kind];
     }
-    keep(failure, total - count, planned, singles(rest), cause);
+    keepIfSmaller(failure, total - count, planned, splitIntoSinglePods(rest), cause);
     boolean isSure = failure == Failure.ROLL || model.topology().isKnown();
-    lower(failure, total - (isSure ? count : Math.min(count, 1)));
+    lowerGuaranteedBound(failure, total - (isSure ? count : Math.min(count, 1)));
   }
 
   /**
@@ -141,7 +143,7 @@ final class Prover {
    * count: a broker lacks only the records acknowledged while it was down, those records are on at
    * least {@code min.insync.replicas} other brokers, and a returning voter still has its log.
    */
-  private int[] missing(int[] away, Cause cause) {
+  private int[] podsCountedAsLost(int[] away, Cause cause) {
     int[] missing = away.clone();
     int mayLack = cause.replicas() - cause.minIsr();
     for (int kind = 0; kind < missing.length; kind++) {
@@ -155,7 +157,7 @@ final class Prover {
   }
 
   /** Returns the subset of the given pods that a rolling update can take down at once. */
-  private int[] rolled(int[] pods) {
+  private int[] podsDownInRollingUpdate(int[] pods) {
     int[] left = model.rolling().clone();
     int[] rolled = new int[pods.length];
     for (int kind = 0; kind < pods.length; kind++) {
@@ -166,7 +168,7 @@ final class Prover {
     return rolled;
   }
 
-  private static List<int[]> singles(int[] pods) {
+  private static List<int[]> splitIntoSinglePods(int[] pods) {
     List<int[]> singles = new ArrayList<>();
     for (int kind = 0; kind < pods.length; kind++) {
       for (int i = 0; i < pods[kind]; i++) {
@@ -179,17 +181,18 @@ final class Prover {
   }
 
   /** Converts pod counts to names, using the first pods of each group. */
-  private MinimalFailure named(int size, int[] planned, List<int[]> failed, Cause cause) {
+  private MinimalFailure toMinimalFailure(
+      int size, int[] planned, List<int[]> failed, Cause cause) {
     int[] next = new int[planned.length];
-    List<String> away = names(planned, next);
+    List<String> away = takePodNames(planned, next);
     List<List<String>> groups = new ArrayList<>(failed.size());
     for (int[] pods : failed) {
-      groups.add(names(pods, next));
+      groups.add(takePodNames(pods, next));
     }
     return new MinimalFailure(size, away, groups, cause);
   }
 
-  private List<String> names(int[] pods, int[] next) {
+  private List<String> takePodNames(int[] pods, int[] next) {
     List<String> names = new ArrayList<>();
     for (int kind = 0; kind < pods.length; kind++) {
       for (int i = 0; i < pods[kind]; i++) {

@@ -22,11 +22,11 @@ final class ReplicaPlacement {
   ReplicaPlacement(int[] brokers, int replicas) {
     int rounds = 0;
     int placed = 0;
-    int next = left(brokers, 0);
+    int next = countRacksWithBrokersLeft(brokers, 0);
     while (placed + next < replicas) {
       placed += next;
       rounds++;
-      next = left(brokers, rounds);
+      next = countRacksWithBrokersLeft(brokers, rounds);
     }
     this.lastRound = rounds + 1;
     this.last = replicas - placed;
@@ -37,7 +37,7 @@ final class ReplicaPlacement {
   }
 
   /** Returns the number of racks that have brokers left after the given number of rounds. */
-  private static int left(int[] brokers, int rounds) {
+  private static int countRacksWithBrokersLeft(int[] brokers, int rounds) {
     int left = 0;
     for (int size : brokers) {
       left += size > rounds ? 1 : 0;

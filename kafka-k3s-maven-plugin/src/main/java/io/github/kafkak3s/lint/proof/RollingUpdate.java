@@ -18,20 +18,23 @@ public final class RollingUpdate {
       case "StatefulSet", "DaemonSet" -> {
         boolean isByHand =
             workload.object().node().textAt("spec", "updateStrategy", "type").equals("OnDelete");
-        yield isByHand ? 0 : written(workload, "updateStrategy", pods, true).orElse(1);
+        yield isByHand
+            ? 0
+            : explicitMaxUnavailable(workload, "updateStrategy", pods, true).orElse(1);
       }
       case "Deployment" -> {
         boolean isAtOnce =
             workload.object().node().textAt("spec", "strategy", "type").equals("Recreate");
         yield isAtOnce
             ? pods
-            : written(workload, "strategy", pods, false).orElse(Math.max(1, pods / 4));
+            : explicitMaxUnavailable(workload, "strategy", pods, false)
+                .orElse(Math.max(1, pods / 4));
       }
       default -> 0;
     };
   }
 
-  private static OptionalInt written(
+  private static OptionalInt explicitMaxUnavailable(
       Workload workload, String strategy, int pods, boolean isRoundedUp) {
     String text =
         workload.object().node().textAt("spec", strategy, "rollingUpdate", "maxUnavailable");

@@ -33,11 +33,11 @@ final class SmallestSets {
    * @param kinds a bit set of the groups to choose from
    * @param total the number of pods in each set
    */
-  void each(long kinds, int total, Consumer<int[]> visitor) {
-    each(kinds, total, 0, new int[sizes.length], visitor);
+  void forEachSet(long kinds, int total, Consumer<int[]> visitor) {
+    forEachSet(kinds, total, 0, new int[sizes.length], visitor);
   }
 
-  private void each(long kinds, int total, int kind, int[] pods, Consumer<int[]> visitor) {
+  private void forEachSet(long kinds, int total, int kind, int[] pods, Consumer<int[]> visitor) {
     if (total == 0) {
       if (--left >= 0) {
         visitor.accept(pods);
@@ -50,7 +50,7 @@ final class SmallestSets {
     int most = (kinds >>> kind & 1) == 0 ? 0 : Math.min(sizes[kind], total);
     for (int count = most; count >= 0; count--) {
       pods[kind] = count;
-      each(kinds, total - count, kind + 1, pods, visitor);
+      forEachSet(kinds, total - count, kind + 1, pods, visitor);
     }
     pods[kind] = 0;
   }

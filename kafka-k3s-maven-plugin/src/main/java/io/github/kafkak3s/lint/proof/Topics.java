@@ -56,7 +56,7 @@ public record Topics(String name, int replicas, int minIsr) {
    */
   static Optional<List<Topics>> of(
       KafkaCluster cluster, Optional<Integer> kept, List<TopicCall> made, boolean hasDefaults) {
-    Optional<Integer> least = kept.isPresent() ? kept : declaredMinimum(cluster);
+    Optional<Integer> least = kept.isPresent() ? kept : declaredMinIsr(cluster);
     Optional<List<Topics>> topics =
         least.isPresent() ? of(cluster, least.get(), hasDefaults) : Optional.empty();
     if (topics.isPresent()) {
@@ -69,17 +69,17 @@ public record Topics(String name, int replicas, int minIsr) {
           long own = Math.min(call.minIsr().orElse((long) least.get()), replicas);
           String name =
               call.topic().map(topic -> "topic " + topic).orElse("topics created by a script");
-          keep(new Topics(name, (int) replicas, (int) own), topics.get());
+          addIfDistinct(new Topics(name, (int) replicas, (int) own), topics.get());
         }
       }
     }
     return topics;
   }
 
-  private static Optional<Integer> declaredMinimum(KafkaCluster cluster) {
+  private static Optional<Integer> declaredMinIsr(KafkaCluster cluster) {
     List<Long> least = new ArrayList<>();
-    for (KafkaNode node : minimumDeciders(cluster)) {
-      Optional<Long> number = count(node.declared(), MIN_ISR);
+    for (KafkaNode node : nodesThatDetermineMinIsr(cluster)) {
+      Optional<Long> number = readReplicaCount(node.declared(), MIN_ISR);
       if (number.isEmpty()) {
         return Optional.empty();
       }
@@ -96,20 +96,21 @@ public record Topics(String name, int replicas, int minIsr) {
   private static Optional<List<Topics>> of(KafkaCluster cluster, int minIsr, boolean hasDefaults) {
     List<Topics> topics = new ArrayList<>();
     for (KafkaNode node : cluster.nodes()) {
-      Optional<Long> factor = count(node.declared(), FACTOR);
+      Optional<Long> factor = readReplicaCount(node.declared(), FACTOR);
       if (factor.isEmpty()) {
         return Optional.empty();
       }
       // A broker's default.replication.factor applies only to auto-created topics.
       if (hasDefaults
           && (node.isController() || node.declared().flag(AUTO_CREATE).orElse(true))) {
-        keep(new Topics(DEFAULT, factor.get().intValue(), minIsr), topics);
+        addIfDistinct(new Topics(DEFAULT, factor.get().intValue(), minIsr), topics);
       }
     }
     for (KafkaNode broker : cluster.brokers()) {
       Options options = broker.declared();
-      boolean isKnown = add(topics, "__consumer_offsets", options, "offsets.topic", minIsr)
-          && add(topics, "__transaction_state", options, "transaction.state.log", 0);
+      boolean isKnown = addInternalTopic(
+              topics, "__consumer_offsets", options, "offsets.topic", minIsr)
+          && addInternalTopic(topics, "__transaction_state", options, "transaction.state.log", 0);
       if (!isKnown) {
         return Optional.empty();
       }
@@ -117,7 +118,7 @@ public record Topics(String name, int replicas, int minIsr) {
     return Optional.of(topics);
   }
 
-  private static List<KafkaNode> minimumDeciders(KafkaCluster cluster) {
+  private static List<KafkaNode> nodesThatDetermineMinIsr(KafkaCluster cluster) {
     if (!cluster.release().has(Threshold.ELIGIBLE_LEADERS)) {
       return cluster.brokers();
     }
@@ -134,20 +135,20 @@ public record Topics(String name, int replicas, int minIsr) {
    *
    * @param minIsr the {@code min.insync.replicas}, or 0 to read the topic's own config property
    */
-  private static boolean add(
+  private static boolean addInternalTopic(
       List<Topics> topics, String name, Options options, String prefix, int minIsr) {
-    Optional<Long> factor = count(options, prefix + ".replication.factor");
+    Optional<Long> factor = readReplicaCount(options, prefix + ".replication.factor");
     Optional<Long> least =
-        minIsr > 0 ? Optional.of((long) minIsr) : count(options, prefix + ".min.isr");
+        minIsr > 0 ? Optional.of((long) minIsr) : readReplicaCount(options, prefix + ".min.isr");
     boolean isKnown = factor.isPresent() && least.isPresent();
     if (isKnown) {
-      keep(new Topics(name, factor.get().intValue(), least.get().intValue()), topics);
+      addIfDistinct(new Topics(name, factor.get().intValue(), least.get().intValue()), topics);
     }
     return isKnown;
   }
 
   /** Adds a topic class unless the list already has one with the same settings. */
-  private static void keep(Topics one, List<Topics> topics) {
+  private static void addIfDistinct(Topics one, List<Topics> topics) {
     for (Topics known : topics) {
       if (known.replicas == one.replicas && known.minIsr == one.minIsr) {
         return;
@@ -156,7 +157,7 @@ public record Topics(String name, int replicas, int minIsr) {
     topics.add(one);
   }
 
-  private static Optional<Long> count(Options options, String name) {
+  private static Optional<Long> readReplicaCount(Options options, String name) {
     Optional<Long> number = options.number(name);
     return number.isPresent() && number.get() >= 1 && number.get() <= MAX_REPLICAS
         ? number

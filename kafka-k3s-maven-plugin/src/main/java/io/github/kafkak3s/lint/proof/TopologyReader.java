@@ -52,7 +52,7 @@ final class TopologyReader {
 
   /** Returns the topology for the given pod groups, or empty if there are too many node groups. */
   Optional<Topology> read(List<PodGroup> kinds) {
-    Map<Group, List<KubernetesNode>> groups = groups();
+    Map<Group, List<KubernetesNode>> groups = groupNodes();
     if (groups.size() > Long.SIZE) {
       return Optional.empty();
     }
@@ -68,11 +68,11 @@ final class TopologyReader {
     long[] byZone = new long[count];
     for (int kind = 0; kind < count; kind++) {
       int workload = kinds.get(kind).workload();
-      runsOn[kind] = runsOn(affinities.get(workload), groups);
+      runsOn[kind] = acceptingNodeGroups(affinities.get(workload), groups);
       for (int other = 0; other < count; other++) {
         int others = kinds.get(other).workload();
-        byNode[kind] |= areApart(workload, others, NodeAffinity.HOST) ? 1L << other : 0;
-        byZone[kind] |= areApart(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
+        byNode[kind] |= haveAntiAffinity(workload, others, NodeAffinity.HOST) ? 1L << other : 0;
+        byZone[kind] |= haveAntiAffinity(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
       }
     }
     return Optional.of(new Topology(
@@ -82,12 +82,12 @@ final class TopologyReader {
         runsOn,
         byNode,
         byZone,
-        caps(kinds, NodeAffinity.HOST, nodes.size()),
-        caps(kinds, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
+        spreadLimits(kinds, NodeAffinity.HOST, nodes.size()),
+        spreadLimits(kinds, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
   }
 
   /** Groups the Kubernetes nodes. An empty group represents any number of unknown nodes. */
-  private Map<Group, List<KubernetesNode>> groups() {
+  private Map<Group, List<KubernetesNode>> groupNodes() {
     boolean byName = false;
     for (NodeAffinity affinity : affinities) {
       byName |= affinity.nodes().isPresent();
@@ -107,7 +107,8 @@ final class TopologyReader {
     return groups;
   }
 
-  private static long runsOn(NodeAffinity affinity, Map<Group, List<KubernetesNode>> groups) {
+  private static long acceptingNodeGroups(
+      NodeAffinity affinity, Map<Group, List<KubernetesNode>> groups) {
     boolean isPlaced = false;
     for (List<KubernetesNode> members : groups.values()) {
       isPlaced |= affinity.admitsAny(members);
@@ -126,9 +127,9 @@ final class TopologyReader {
     return bits;
   }
 
-  private boolean areApart(int one, int other, String key) {
-    return AntiAffinity.refuses(workloads.get(one), workloads.get(other), key)
-        || AntiAffinity.refuses(workloads.get(other), workloads.get(one), key);
+  private boolean haveAntiAffinity(int one, int other, String key) {
+    return AntiAffinity.hasAntiAffinityAgainst(workloads.get(one), workloads.get(other), key)
+        || AntiAffinity.hasAntiAffinityAgainst(workloads.get(other), workloads.get(one), key);
   }
 
   /**
@@ -137,16 +138,17 @@ final class TopologyReader {
    *
    * @param domains the number of nodes or zones, or 0 if unknown
    */
-  private List<Topology.Cap> caps(List<PodGroup> kinds, String key, int domains) {
+  private List<Topology.Cap> spreadLimits(List<PodGroup> kinds, String key, int domains) {
     List<Topology.Cap> caps = new ArrayList<>();
     for (int workload = 0; workload < workloads.size() && domains > 0; workload++) {
-      for (AntiAffinity.Spread spread : AntiAffinity.spreads(workloads.get(workload))) {
+      for (AntiAffinity.Spread spread :
+          AntiAffinity.hardSpreadConstraints(workloads.get(workload))) {
         // Skip workloads with node affinity, because the scheduler leaves the nodes and zones that
         // the affinity excludes out of the spread calculation.
         boolean isPlain = affinities.get(workload).zones().isEmpty()
             && affinities.get(workload).nodes().isEmpty();
         if (isPlain && spread.key().equals(key)) {
-          Optional<Topology.Cap> cap = cap(kinds, workload, spread, domains);
+          Optional<Topology.Cap> cap = spreadLimit(kinds, workload, spread, domains);
           if (cap.isPresent() && !caps.contains(cap.get())) {
             caps.add(cap.get());
           }
@@ -161,7 +163,7 @@ final class TopologyReader {
    * only the pods that declare the constraint, because other pods that match its selector may be
    * scheduled later.
    */
-  private Optional<Topology.Cap> cap(
+  private Optional<Topology.Cap> spreadLimit(
       List<PodGroup> kinds, int workload, AntiAffinity.Spread spread, int domains) {
     if (!spread.pods().matches(workloads.get(workload).podLabels())) {
       return Optional.empty();

@@ -62,7 +62,7 @@ final class CauseOrder {
       return findings.get(0);
     }
 
-    int step() {
+    int startupPhase() {
 
       int step = STEPS.indexOf(Area.of(root().rule().id()));
       return step < 0 ? STEPS.size() : step;
@@ -92,7 +92,7 @@ final class CauseOrder {
         .map(tree -> Tree.of(tree, worstOfObjects))
         .sorted(Comparator.comparing(Tree::severity)
             .thenComparing(Tree::impact)
-            .thenComparing(Tree::step)
+            .thenComparing(Tree::startupPhase)
             .thenComparing(Tree::root))
         .forEach(tree -> findings.addAll(tree.findings()));
   }

@@ -9,17 +9,17 @@ final class CheckstyleFormat {
 
   static String write(LintReport report, Tool tool) {
     Markup xml = Markup.xml().open("checkstyle", "version", "10.0").newLine();
-    tool.byFile(report).forEach((file, findings) -> {
+    tool.groupByFile(report).forEach((file, findings) -> {
       xml.open("file", "name", file).newLine();
       for (Finding finding : findings) {
         String[] attributes = {
           "line", Integer.toString(Tool.line(finding)),
           "column", Integer.toString(Tool.column(finding)),
           "severity", finding.severity().label(),
-          "message", Tool.text(finding),
+          "message", Tool.fullMessage(finding),
           "source", "kafka-k3s." + finding.rule().id()
         };
-        xml.empty("error", attributes);
+        xml.emptyElement("error", attributes);
       }
       xml.close("file");
     });

@@ -37,13 +37,14 @@ public final class FindingText {
   }
 
   /** Formats the location of a finding, with control characters escaped. */
-  String place(Finding finding) {
-    return Texts.visible(shown(finding.place()).toString());
+  String formatLocation(Finding finding) {
+    return Texts.escapeInvisible(withPathPrefix(finding.place()).toString());
   }
 
   /** Formats the first line of a finding, with control characters escaped. */
-  String line(Finding finding) {
-    return Texts.visible(finding.at(shown(finding.place()), List.of()).toString());
+  String formatFirstLine(Finding finding) {
+    return Texts.escapeInvisible(
+        finding.withLocations(withPathPrefix(finding.place()), List.of()).toString());
   }
 
   /**
@@ -53,10 +54,10 @@ public final class FindingText {
    */
   public List<String> lines(Finding finding, boolean isInSecret) {
     List<String> texts = new ArrayList<>();
-    texts.add(line(finding));
+    texts.add(formatFirstLine(finding));
     boolean isSecret = isInSecret || finding.rule().equals(InputRules.PLAIN_SECRET);
     texts.addAll(excerpt.lines(finding.place(), isSecret));
-    texts.addAll(advice(finding));
+    texts.addAll(adviceLines(finding));
     if (!finding.cause().isEmpty()) {
       texts.add("  caused by " + finding.cause());
     }
@@ -64,16 +65,16 @@ public final class FindingText {
     List<Related> others =
         finding.related().stream().filter(related -> !related.isGenerated()).toList();
     for (Related related : others.stream().limit(MAX_RELATED).toList()) {
-      texts.add("  " + shown(related.place()) + ": " + related.text());
+      texts.add("  " + withPathPrefix(related.place()) + ": " + related.text());
     }
     if (others.size() > MAX_RELATED) {
-      texts.add("  … and " + NumberFormat.counted(others.size() - MAX_RELATED, "more place"));
+      texts.add("  … and " + NumberFormat.countWithNoun(others.size() - MAX_RELATED, "more place"));
     }
-    return texts.stream().map(Texts::visible).toList();
+    return texts.stream().map(Texts::escapeInvisible).toList();
   }
 
   /** Returns the "happens" and "help" lines of a finding. */
-  List<String> advice(Finding finding) {
+  List<String> adviceLines(Finding finding) {
     List<String> texts = new ArrayList<>();
     if (!finding.consequence().isEmpty()) {
       texts.add("  happens: " + finding.consequence());
@@ -87,7 +88,7 @@ public final class FindingText {
   /** Summarizes the error and warning counts, such as {@code 2 errors, 1 warning}. */
   public static String summary(List<Finding> findings) {
     String counts = Stream.of(Severity.ERROR, Severity.WARNING)
-        .map(severity -> NumberFormat.counted(
+        .map(severity -> NumberFormat.countWithNoun(
             findings.stream().filter(each -> each.severity() == severity).count(),
             severity.label()))
         .filter(count -> !count.startsWith("0 "))
@@ -95,7 +96,7 @@ public final class FindingText {
     return counts.isEmpty() ? "no errors" : counts;
   }
 
-  private Place shown(Place place) {
+  private Place withPathPrefix(Place place) {
     return new Place(prefix + place.file(), place.line(), place.column(), place.pointer());
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Truncates and wraps untrusted text from manifests and brokers for display. Invisible characters
- * are escaped with {@link Texts#visible}.
+ * are escaped with {@link Texts#escapeInvisible}.
  */
 public final class ForeignText {
   /** The maximum width of a console line. */
@@ -15,11 +15,11 @@ public final class ForeignText {
   private ForeignText() {}
 
   /** Escapes invisible characters and truncates the text to {@code most} characters. */
-  public static String visible(String text, int most) {
+  public static String escapeAndTruncate(String text, int most) {
     if (text.codePointCount(0, text.length()) <= most) {
-      return Texts.visible(text);
+      return Texts.escapeInvisible(text);
     }
-    return Texts.visible(text.substring(0, text.offsetByCodePoints(0, most))) + "…";
+    return Texts.escapeInvisible(text.substring(0, text.offsetByCodePoints(0, most))) + "…";
   }
 
   /**
@@ -28,11 +28,11 @@ public final class ForeignText {
    * @param start the prefix of the first line
    * @param indent the number of spaces before each following line
    */
-  public static List<String> wrapped(String start, int indent, String text) {
+  public static List<String> wordWrap(String start, int indent, String text) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder(start);
     boolean isFirst = true;
-    for (String word : Texts.visible(text).split(" ")) {
+    for (String word : Texts.escapeInvisible(text).split(" ")) {
       if (!isFirst && line.length() + 1 + word.length() > MAX_WIDTH) {
         lines.add(line.toString());
         line = new StringBuilder(" ".repeat(indent));
@@ -46,13 +46,13 @@ public final class ForeignText {
   }
 
   /** Replaces unpaired surrogates so that the text can be encoded as UTF-8. */
-  public static String encodable(String text) {
+  public static String replaceUnpairedSurrogates(String text) {
     StringBuilder whole = new StringBuilder(text.length());
-    text.codePoints().forEach(point -> whole.appendCodePoint(isHalf(point) ? 0xFFFD : point));
+    text.codePoints().forEach(point -> whole.appendCodePoint(isSurrogate(point) ? 0xFFFD : point));
     return whole.toString();
   }
 
-  private static boolean isHalf(int point) {
+  private static boolean isSurrogate(int point) {
     return point >= 0xD800 && point <= 0xDFFF;
   }
 }

@@ -27,29 +27,30 @@ public final class GitHubCommands {
           .filter(finding -> finding.severity() == severity)
           .filter(finding -> finding.impact() != Impact.NONE)
           .limit(MAX_OF_EACH)
-          .forEach(finding -> lines.add(line(finding, tool)));
+          .forEach(finding -> lines.add(formatCommand(finding, tool)));
     }
     return lines;
   }
 
-  private static String line(Finding finding, Tool tool) {
+  private static String formatCommand(Finding finding, Tool tool) {
     String command =
         finding.severity() == Severity.INFO ? "notice" : finding.severity().label();
     String title = finding.rule().id() + " " + finding.rule().slug();
     return "::" + command
-        + " file=" + property(tool.file(finding))
+        + " file=" + escapeProperty(tool.file(finding))
         + ",line=" + Tool.line(finding)
         + ",col=" + Tool.column(finding)
-        + ",title=" + property(title)
-        + "::" + data(Tool.text(finding));
+        + ",title=" + escapeProperty(title)
+        + "::" + escapeData(Tool.fullMessage(finding));
   }
 
-  private static String data(String text) {
+  private static String escapeData(String text) {
     // Escape the remaining control characters so that they cannot affect the terminal.
-    return Texts.visible(text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A"));
+    return Texts.escapeInvisible(
+        text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A"));
   }
 
-  private static String property(String text) {
-    return data(text).replace(":", "%3A").replace(",", "%2C");
+  private static String escapeProperty(String text) {
+    return escapeData(text).replace(":", "%3A").replace(",", "%2C");
   }
 }

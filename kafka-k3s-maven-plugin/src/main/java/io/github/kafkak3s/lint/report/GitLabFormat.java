@@ -17,12 +17,12 @@ final class GitLabFormat {
 
   static String write(LintReport report, Tool tool) {
     return JsonWriter.write(
-        report.findings().stream().map(finding -> issue(finding, tool)).toList());
+        report.findings().stream().map(finding -> toIssueJson(finding, tool)).toList());
   }
 
-  private static Map<String, Object> issue(Finding finding, Tool tool) {
+  private static Map<String, Object> toIssueJson(Finding finding, Tool tool) {
     return Json.object(
-        "description", Tool.text(finding),
+        "description", Tool.fullMessage(finding),
         "check_name", finding.rule().id(),
         "fingerprint", fingerprint(finding, tool),
         "severity", severity(finding.severity()),

@@ -22,23 +22,23 @@ final class JUnitFormat {
     List<Rule> silent =
         report.rules().stream().filter(rule -> !found.contains(rule)).toList();
     Markup xml = Markup.xml();
-    open(xml, "testsuites", Tool.NAME, report.findings(), silent.size());
-    tool.byFile(report).forEach((file, findings) -> {
-      open(xml, "testsuite", file, findings, 0);
-      findings.forEach(finding -> test(xml, file, finding));
+    openSuite(xml, "testsuites", Tool.NAME, report.findings(), silent.size());
+    tool.groupByFile(report).forEach((file, findings) -> {
+      openSuite(xml, "testsuite", file, findings, 0);
+      findings.forEach(finding -> writeTestCase(xml, file, finding));
       xml.close("testsuite");
     });
     if (!silent.isEmpty()) {
-      open(xml, "testsuite", "rules without a finding", List.of(), silent.size());
+      openSuite(xml, "testsuite", "rules without a finding", List.of(), silent.size());
       for (Rule rule : silent) {
-        xml.empty("testcase", "classname", rule.id(), "name", rule.slug(), "time", "0");
+        xml.emptyElement("testcase", "classname", rule.id(), "name", rule.slug(), "time", "0");
       }
       xml.close("testsuite");
     }
     return xml.close("testsuites").toString();
   }
 
-  private static void open(
+  private static void openSuite(
       Markup xml, String tag, String name, List<Finding> findings, int passed) {
     long failures = findings.stream()
         .filter(finding -> finding.severity() == Severity.ERROR)
@@ -60,7 +60,7 @@ final class JUnitFormat {
     xml.open(tag, attributes).newLine();
   }
 
-  private static void test(Markup xml, String file, Finding finding) {
+  private static void writeTestCase(Markup xml, String file, Finding finding) {
     String line = Integer.toString(Tool.line(finding));
     String name = finding.identity().object() + " line " + line;
     String id = finding.rule().id();
@@ -68,12 +68,13 @@ final class JUnitFormat {
         .newLine();
     if (finding.severity() == Severity.ERROR) {
       xml.open("failure", "message", finding.message(), "type", finding.rule().slug())
-          .text(file + ":" + line + ": " + Tool.text(finding))
+          .text(file + ":" + line + ": " + Tool.fullMessage(finding))
           .newLine()
-          .text(Tool.page(finding.rule()))
+          .text(Tool.rulePageUrl(finding.rule()))
           .close("failure");
     } else {
-      xml.empty("skipped", "message", finding.severity().label() + ": " + Tool.text(finding));
+      xml.emptyElement(
+          "skipped", "message", finding.severity().label() + ": " + Tool.fullMessage(finding));
     }
     xml.close("testcase");
   }

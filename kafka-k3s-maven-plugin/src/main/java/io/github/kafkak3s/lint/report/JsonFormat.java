@@ -38,20 +38,21 @@ final class JsonFormat {
         "summary",
         summary,
         "findings",
-        report.findings().stream().map(finding -> finding(finding, tool)).toList(),
+        report.findings().stream().map(finding -> findingToJson(finding, tool)).toList(),
         "proofs",
-        report.proofs().stream().map(proof -> proof(proof, tool)).toList()));
+        report.proofs().stream().map(proof -> proofToJson(proof, tool)).toList()));
   }
 
-  private static Map<String, Object> proof(Proof proof, Tool tool) {
+  private static Map<String, Object> proofToJson(Proof proof, Tool tool) {
     Map<String, Object> promises = new LinkedHashMap<>();
     for (Promise promise : proof.breaks().keySet()) {
       Map<String, Object> failures = new LinkedHashMap<>();
       for (Failure failure : Failure.values()) {
-        Optional<MinimalFailure> smallest = proof.smallest(promise, failure);
-        failures.put(failure.word(), smallest.map(JsonFormat::smallest).orElse(null));
+        Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
+        failures.put(
+            failure.reportName(), smallest.map(JsonFormat::failureToJson).orElse(null));
       }
-      promises.put(promise.word(), failures);
+      promises.put(promise.displayName(), failures);
     }
     return Json.object(
         "file", tool.prefix() + proof.file(),
@@ -62,39 +63,40 @@ final class JsonFormat {
         "promises", promises);
   }
 
-  private static Map<String, Object> smallest(MinimalFailure smallest) {
+  private static Map<String, Object> failureToJson(MinimalFailure smallest) {
     return Json.object(
-        "survived", smallest.tolerated(),
+        "survived", smallest.toleratedFailures(),
         "planned", smallest.planned(),
         "failed", smallest.failed(),
         "cause", smallest.cause().what());
   }
 
-  private static Map<String, Object> finding(Finding finding, Tool tool) {
+  private static Map<String, Object> findingToJson(Finding finding, Tool tool) {
     Map<String, Object> map = Json.object(
         "rule", finding.rule().id(),
         "slug", finding.rule().slug(),
         "severity", finding.severity().label());
-    map.putAll(place(finding.place(), tool));
+    map.putAll(locationToJson(finding.place(), tool));
     map.putAll(Json.object(
         "object", finding.identity().object(),
         "message", finding.message(),
         "consequence", finding.consequence(),
         "help", finding.help(),
         "cause", finding.cause(),
-        "related", finding.related().stream().map(each -> related(each, tool)).toList(),
+        "related",
+            finding.related().stream().map(each -> relatedToJson(each, tool)).toList(),
         "fingerprint", finding.identity().fingerprint(),
-        "page", Tool.page(finding.rule())));
+        "page", Tool.rulePageUrl(finding.rule())));
     return map;
   }
 
-  private static Map<String, Object> related(Related related, Tool tool) {
-    Map<String, Object> map = place(related.place(), tool);
+  private static Map<String, Object> relatedToJson(Related related, Tool tool) {
+    Map<String, Object> map = locationToJson(related.place(), tool);
     map.put("text", related.text());
     return map;
   }
 
-  private static Map<String, Object> place(Place place, Tool tool) {
+  private static Map<String, Object> locationToJson(Place place, Tool tool) {
     return Json.object(
         "file", tool.prefix() + place.file(),
         "line", place.line(),

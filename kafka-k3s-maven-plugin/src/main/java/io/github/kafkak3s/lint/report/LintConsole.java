@@ -92,15 +92,15 @@ public final class LintConsole {
         .collect(
             Collectors.partitioningBy(finding -> showsProduction || !isForProduction(finding)));
     this.order = new CauseOrder(findings.get(true));
-    Collection<List<Finding>> groups = groups(Key::of);
+    Collection<List<Finding>> groups = groupFindingsBy(Key::of);
     this.isBrief = !showsAll && groups.size() > MAX_DETAILED;
     if (isBrief) {
       addBriefly();
     } else {
       groups.stream().limit(MAX_SHOWN).forEach(this::add);
     }
-    addForProduction(findings.get(false));
-    addHidden();
+    addProductionWarningSummary(findings.get(false));
+    addHiddenFindingCount();
   }
 
   private static boolean isForProduction(Finding finding) {
@@ -118,13 +118,13 @@ public final class LintConsole {
   }
 
   /** Returns the first finding shown, unless it is an info finding. */
-  public Optional<Finding> first() {
+  public Optional<Finding> firstShownFinding() {
     return order.findings().stream()
         .findFirst()
         .filter(finding -> finding.severity() != Severity.INFO);
   }
 
-  private Collection<List<Finding>> groups(Function<Finding, Key> key) {
+  private Collection<List<Finding>> groupFindingsBy(Function<Finding, Key> key) {
     return order.findings().stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values();
@@ -136,7 +136,7 @@ public final class LintConsole {
    */
   private void addBriefly() {
     int groups = 0;
-    for (List<Finding> group : groups(finding -> Key.ofRule(order.root(finding)))) {
+    for (List<Finding> group : groupFindingsBy(finding -> Key.ofRule(order.root(finding)))) {
       if (lines.size() >= MAX_BRIEF_LINES) {
         return;
       }
@@ -150,16 +150,16 @@ public final class LintConsole {
           others.keySet().stream().map(Rule::id).collect(Collectors.joining(", "));
       add(
           first,
-          text.line(first)
-              + more(same - 1)
+          text.formatFirstLine(first)
+              + andMoreSuffix(same - 1)
               + (consequences.isEmpty() ? "" : "; causes " + consequences));
       if (groups++ < MAX_FIRST) {
-        text.advice(first).forEach(line -> add(first, line));
+        text.adviceLines(first).forEach(line -> add(first, line));
       }
       // Always show an error caused by a warning, because it fails the build.
       others.values().stream()
           .filter(finding -> finding.severity().compareTo(first.severity()) < 0)
-          .forEach(finding -> add(finding, text.line(finding)));
+          .forEach(finding -> add(finding, text.formatFirstLine(finding)));
       shown += group.size();
     }
   }
@@ -168,7 +168,7 @@ public final class LintConsole {
     Finding first = group.get(0);
     shown += group.size();
     if (first.severity() == Severity.INFO) {
-      add(first, text.line(first) + more(group.size() - 1));
+      add(first, text.formatFirstLine(first) + andMoreSuffix(group.size() - 1));
       return;
     }
     text.lines(first, first.identity().object().startsWith("Secret "))
@@ -180,7 +180,7 @@ public final class LintConsole {
     addOthers(others.get(false));
   }
 
-  private static String more(long number) {
+  private static String andMoreSuffix(long number) {
     return number == 0 ? "" : " (and " + number + " more)";
   }
 
@@ -190,18 +190,20 @@ public final class LintConsole {
 
   private void addPlaces(List<Finding> same) {
     if (!same.isEmpty()) {
-      String places =
-          same.stream().limit(MAX_ALIKE).map(text::place).collect(Collectors.joining(", "));
+      String places = same.stream()
+          .limit(MAX_ALIKE)
+          .map(text::formatLocation)
+          .collect(Collectors.joining(", "));
       int more = same.size() - MAX_ALIKE;
       add(
           same.get(0),
           "  also at " + places
-              + (more > 0 ? " and " + NumberFormat.counted(more, "more place") : ""));
+              + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more place") : ""));
     }
   }
 
   private void addOthers(List<Finding> others) {
-    others.stream().limit(MAX_ALIKE).forEach(each -> add(each, text.line(each)));
+    others.stream().limit(MAX_ALIKE).forEach(each -> add(each, text.formatFirstLine(each)));
     if (others.size() > MAX_ALIKE) {
       Finding last = others.get(MAX_ALIKE);
       add(
@@ -210,7 +212,7 @@ public final class LintConsole {
     }
   }
 
-  private void addForProduction(List<Finding> findings) {
+  private void addProductionWarningSummary(List<Finding> findings) {
     if (!findings.isEmpty()) {
       String names = findings.stream()
           .map(finding -> finding.rule().slug())
@@ -219,18 +221,18 @@ public final class LintConsole {
       shown += findings.size();
       add(
           findings.get(0),
-          "… and " + NumberFormat.counted(findings.size(), "warning") + " for production (" + names
-              + "): " + details);
+          "… and " + NumberFormat.countWithNoun(findings.size(), "warning") + " for production ("
+              + names + "): " + details);
     }
   }
 
-  private void addHidden() {
+  private void addHiddenFindingCount() {
     int infos = showsAll ? 0 : report.counts().get(Severity.INFO);
     int hidden = report.total() - infos - shown;
     if (hidden > 0) {
       lines.add(new Line(
           Severity.INFO,
-          "… and " + NumberFormat.counted(hidden, "more finding")
+          "… and " + NumberFormat.countWithNoun(hidden, "more finding")
               + (showsAll ? "" : ": " + details)));
     }
   }

@@ -19,7 +19,7 @@ public final class Markup {
    * @param attributes alternating attribute names and values
    */
   public Markup open(String name, String... attributes) {
-    tag(name, attributes);
+    appendTagStart(name, attributes);
     out.append('>');
     return this;
   }
@@ -31,15 +31,15 @@ public final class Markup {
   }
 
   /** Writes an element without content. */
-  public Markup empty(String name, String... attributes) {
-    tag(name, attributes);
+  public Markup emptyElement(String name, String... attributes) {
+    appendTagStart(name, attributes);
     out.append("/>\n");
     return this;
   }
 
   /** Writes escaped text. */
   public Markup text(String text) {
-    String visible = Texts.visible(text);
+    String visible = Texts.escapeInvisible(text);
     for (int i = 0; i < visible.length(); i++) {
       char c = visible.charAt(i);
       switch (c) {
@@ -60,7 +60,7 @@ public final class Markup {
     return this;
   }
 
-  private void tag(String name, String... attributes) {
+  private void appendTagStart(String name, String... attributes) {
     out.append('<').append(name);
     for (int i = 0; i < attributes.length; i += 2) {
       out.append(' ').append(attributes[i]).append("=\"");

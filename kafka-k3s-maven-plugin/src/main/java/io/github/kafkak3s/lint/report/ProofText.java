@@ -34,13 +34,13 @@ public final class ProofText {
   /** Returns the lines of a proof. The first line is a self-contained summary. */
   public static List<String> lines(Proof proof) {
     ProofText text = new ProofText(proof);
-    text.lines.add(Texts.visible(text.headline()));
+    text.lines.add(Texts.escapeInvisible(text.headline()));
     if (proof.gap().isEmpty() && proof.blockers().isEmpty()) {
-      if (text.survived(Failure.POD).orElse(0) > 0) {
-        text.addShared();
-        text.addPlanned();
+      if (text.toleratedFailures(Failure.POD).orElse(0) > 0) {
+        text.addColocatedPods();
+        text.addPlannedDowntimeTolerance();
       }
-      proof.sentences().forEach(text::add);
+      proof.describeFailures().forEach(text::add);
     }
     return List.copyOf(text.lines);
   }
@@ -49,26 +49,26 @@ public final class ProofText {
    * Returns a caveat about node failures, or an empty string if none applies. The caller appends
    * the caveat to the headline only once, even if there are several clusters.
    */
-  public static String condition(Proof proof) {
+  public static String headlineCaveat(Proof proof) {
     ProofText text = new ProofText(proof);
-    OptionalInt nodes = text.survived(Failure.NODE);
+    OptionalInt nodes = text.toleratedFailures(Failure.NODE);
     return !proof.blockers().isEmpty()
-            || text.survived(Failure.POD).orElse(0) < 1
+            || text.toleratedFailures(Failure.POD).orElse(0) < 1
             || nodes.orElse(1) < 1
         ? ""
         : nodes.isEmpty() ? NODES : DNS;
   }
 
   private String headline() {
-    String cluster = "%s (%s)".formatted(proof.cluster(), pods());
+    String cluster = "%s (%s)".formatted(proof.cluster(), describePodCounts());
     if (!proof.blockers().isEmpty()) {
       return cluster + " " + proof.blockers();
     }
     if (!proof.gap().isEmpty()) {
       return cluster + ": cannot tell which failures it survives: " + proof.gap();
     }
-    OptionalInt pods = survived(Failure.POD);
-    OptionalInt nodes = survived(Failure.NODE);
+    OptionalInt pods = toleratedFailures(Failure.POD);
+    OptionalInt nodes = toleratedFailures(Failure.NODE);
     if (pods.isEmpty()) {
       return cluster + ": cannot tell which failures it survives; KK1015 says what is unknown";
     }
@@ -77,36 +77,37 @@ public final class ProofText {
     }
     if (pods.getAsInt() == 0) {
       return cluster
-          + (survived(Failure.ROLL).orElse(0) < 0
+          + (toleratedFailures(Failure.ROLL).orElse(0) < 0
               ? " stops when a pod fails, and during each update"
               : " does not survive the loss of a pod");
     }
     if (nodes.isEmpty()) {
-      return cluster + " survives the loss of " + any(pods.getAsInt(), Failure.POD);
+      return cluster + " survives the loss of "
+          + describeFailureCount(pods.getAsInt(), Failure.POD);
     }
     if (nodes.getAsInt() == 0) {
       return cluster + " may not survive the loss of a node";
     }
-    int zones = survived(Failure.ZONE).orElse(0);
-    return cluster + " survives the loss of " + any(nodes.getAsInt(), Failure.NODE)
-        + (zones > 0 ? ", and of " + any(zones, Failure.ZONE) : "");
+    int zones = toleratedFailures(Failure.ZONE).orElse(0);
+    return cluster + " survives the loss of " + describeFailureCount(nodes.getAsInt(), Failure.NODE)
+        + (zones > 0 ? ", and of " + describeFailureCount(zones, Failure.ZONE) : "");
   }
 
   /** Formats the number of pods by role. */
-  private String pods() {
+  private String describePodCounts() {
     if (proof.others() > 0 && proof.brokers() + proof.controllers() == 0) {
-      return NumberFormat.counted(proof.others(), "pod");
+      return NumberFormat.countWithNoun(proof.others(), "pod");
     }
-    return NumberFormat.counted(proof.brokers(), "broker") + ", "
-        + NumberFormat.counted(proof.controllers(), "controller")
+    return NumberFormat.countWithNoun(proof.brokers(), "broker") + ", "
+        + NumberFormat.countWithNoun(proof.controllers(), "controller")
         + (proof.others() == 0
             ? ""
-            : ", " + NumberFormat.counted(proof.others(), "pod") + " of unknown role");
+            : ", " + NumberFormat.countWithNoun(proof.others(), "pod") + " of unknown role");
   }
 
   /** Describes why the cluster does not work even without failures. */
   private String describeStartupFailure() {
-    Cause cause = first(Failure.POD, 0).orElseThrow().cause();
+    Cause cause = findFirstFailure(Failure.POD, 0).orElseThrow().cause();
     return cause.isQuorum()
         ? " cannot form a quorum"
         : " cannot create %s: replication factor %s needs as many brokers"
@@ -114,59 +115,61 @@ public final class ProofText {
   }
 
   /** Returns the first minimal failure of the given type and size that breaks any guarantee. */
-  private Optional<MinimalFailure> first(Failure failure, int size) {
+  private Optional<MinimalFailure> findFirstFailure(Failure failure, int size) {
     return proof.breaks().values().stream()
         .map(ofPromise -> ofPromise.get(failure))
         .filter(smallest -> smallest != null && smallest.size() == size)
         .findFirst();
   }
 
-  private static String any(int number, Failure failure) {
-    return number == 1 ? "any one " + failure.word() : "any " + number + " " + failure.word() + "s";
+  private static String describeFailureCount(int number, Failure failure) {
+    return number == 1
+        ? "any one " + failure.reportName()
+        : "any " + number + " " + failure.reportName() + "s";
   }
 
   /**
    * Returns how many failures the cluster tolerates, or empty if unknown. Only writes and
    * durability are checked, because any failure that stops reads or the quorum also stops writes.
    */
-  private OptionalInt survived(Failure failure) {
+  private OptionalInt toleratedFailures(Failure failure) {
     int least = Integer.MAX_VALUE;
     for (Promise promise : List.of(Promise.WRITES, Promise.DURABILITY)) {
-      Optional<MinimalFailure> smallest = proof.smallest(promise, failure);
+      Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
       if (smallest.isEmpty()) {
         return OptionalInt.empty();
       }
-      least = Math.min(least, smallest.get().tolerated());
+      least = Math.min(least, smallest.get().toleratedFailures());
     }
     return OptionalInt.of(least);
   }
 
   /** Lists the pods that may share a Kubernetes node, if losing one node can break the cluster. */
-  private void addShared() {
-    first(Failure.NODE, 1)
-        .ifPresent(
-            smallest -> add(MinimalFailure.phrase(smallest.pods()) + " can run on the same node"));
+  private void addColocatedPods() {
+    findFirstFailure(Failure.NODE, 1)
+        .ifPresent(smallest ->
+            add(MinimalFailure.joinNames(smallest.pods()) + " can run on the same node"));
   }
 
   /**
    * Adds how many more pods may fail during an update or drain. Cases where the update or drain
    * alone breaks the cluster are listed later.
    */
-  private void addPlanned() {
-    OptionalInt update = survived(Failure.ROLL);
-    OptionalInt drain = survived(Failure.DRAIN);
+  private void addPlannedDowntimeTolerance() {
+    OptionalInt update = toleratedFailures(Failure.ROLL);
+    OptionalInt drain = toleratedFailures(Failure.DRAIN);
     if (update.equals(drain)) {
-      addPlanned("an update or a drain", update);
+      addPlannedDowntimeTolerance("an update or a drain", update);
     } else {
-      addPlanned("an update", update);
-      addPlanned("a drain", drain);
+      addPlannedDowntimeTolerance("an update", update);
+      addPlannedDowntimeTolerance("a drain", drain);
     }
     if (proof.waitsForReplicas()) {
       add("both wait until the replicas of a restarted broker are in sync");
     }
   }
 
-  private void addPlanned(String event, OptionalInt more) {
+  private void addPlannedDowntimeTolerance(String event, OptionalInt more) {
     if (more.orElse(-1) >= 0) {
       int number = more.getAsInt();
       String pods =
@@ -176,6 +179,6 @@ public final class ProofText {
   }
 
   private void add(String text) {
-    lines.addAll(ForeignText.wrapped(INDENT, 2 * INDENT.length(), text));
+    lines.addAll(ForeignText.wordWrap(INDENT, 2 * INDENT.length(), text));
   }
 }

@@ -50,7 +50,7 @@ final class SarifFormat {
         Tool.HOME,
         "rules",
         rules.values().stream()
-            .map(rule -> rule(rule, tool, found.contains(rule)))
+            .map(rule -> ruleToJson(rule, tool, found.contains(rule)))
             .toList());
     // Omit the absolute path: it is private and would make reports differ between machines.
     Map<String, Object> root = Json.object("description", message("The root of the checkout"));
@@ -60,7 +60,9 @@ final class SarifFormat {
         "originalUriBaseIds", Json.object(ROOT, root),
         "columnKind", "unicodeCodePoints",
         "results",
-            report.findings().stream().map(each -> result(each, tool, ids)).toList(),
+            report.findings().stream()
+                .map(each -> resultToJson(each, tool, ids))
+                .toList(),
         "properties", Json.object("total", report.total()));
     return JsonWriter.write(
         Json.object("$schema", SCHEMA, "version", "2.1.0", "runs", List.of(run)));
@@ -70,8 +72,8 @@ final class SarifFormat {
     return Json.object("text", text);
   }
 
-  private static Map<String, Object> rule(Rule rule, Tool tool, boolean isFound) {
-    Map<String, Object> help = message(rule.summary() + ": see " + Tool.page(rule));
+  private static Map<String, Object> ruleToJson(Rule rule, Tool tool, boolean isFound) {
+    Map<String, Object> help = message(rule.summary() + ": see " + Tool.rulePageUrl(rule));
     if (isFound) {
       // Embed documentation only for rules with findings, to keep the file small.
       tool.pages().apply(rule).ifPresent(text -> help.put("markdown", text));
@@ -89,22 +91,23 @@ final class SarifFormat {
         "shortDescription", message(rule.summary()),
         "fullDescription", message(rule.summary()),
         "help", help,
-        "helpUri", Tool.page(rule),
+        "helpUri", Tool.rulePageUrl(rule),
         "defaultConfiguration", Json.object("level", level(rule.severity())),
         "properties", properties);
   }
 
-  private static Map<String, Object> result(Finding finding, Tool tool, List<String> ruleIds) {
+  private static Map<String, Object> resultToJson(
+      Finding finding, Tool tool, List<String> ruleIds) {
     Map<String, Object> map = Json.object(
         "ruleId", finding.rule().id(),
         "ruleIndex", ruleIds.indexOf(finding.rule().id()),
         "level", level(finding.severity()),
-        "message", message(Tool.text(finding)),
-        "locations", List.of(location(finding.place(), tool)));
+        "message", message(Tool.fullMessage(finding)),
+        "locations", List.of(locationToJson(finding.place(), tool)));
     List<Object> related = new ArrayList<>();
     for (Related other : finding.related()) {
       Map<String, Object> location = Json.object("id", related.size() + 1);
-      location.putAll(location(other.place(), tool));
+      location.putAll(locationToJson(other.place(), tool));
       location.put("message", message(other.text()));
       related.add(location);
     }
@@ -115,9 +118,9 @@ final class SarifFormat {
     return map;
   }
 
-  private static Map<String, Object> location(Place place, Tool tool) {
+  private static Map<String, Object> locationToJson(Place place, Tool tool) {
     Map<String, Object> physical = Json.object(
-        "artifactLocation", Json.object("uri", uri(tool.file(place)), "uriBaseId", ROOT),
+        "artifactLocation", Json.object("uri", encodeUri(tool.file(place)), "uriBaseId", ROOT),
         "region",
             Json.object(
                 "startLine", Math.max(1, place.line()),
@@ -130,7 +133,7 @@ final class SarifFormat {
   }
 
   /** Percent-encodes a path as a relative URI reference (RFC 3986). */
-  private static String uri(String path) {
+  private static String encodeUri(String path) {
     StringBuilder uri = new StringBuilder(path.length());
     for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
       char c = (char) (b & 0xFF);

@@ -38,11 +38,11 @@ final class SourceExcerpt {
     }
     String raw = lines[place.line() - 1];
     String before = place.line() > 1 ? lines[place.line() - 2] : "";
-    String shown = oneColumnEach(SecretMask.mask(raw, before, isSecret));
-    int column = Math.min(Math.max(place.column(), 1), Math.max(columns(shown), 1));
+    String shown = toSingleColumnCharacters(SecretMask.mask(raw, before, isSecret));
+    int column = Math.min(Math.max(place.column(), 1), Math.max(countColumns(shown), 1));
     int start = Math.max(0, column - 1 - BEFORE_MARK);
-    start = columns(shown) <= MAX_WIDTH ? 0 : start;
-    String cut = cut(shown, start);
+    start = countColumns(shown) <= MAX_WIDTH ? 0 : start;
+    String cut = clipToWidth(shown, start);
     String number = Integer.toString(place.line());
     String margin = " ".repeat(number.length());
     int mark = column - 1 - start + (start > 0 ? 1 : 0);
@@ -62,7 +62,7 @@ final class SourceExcerpt {
    * Replaces tabs and invisible characters with single-column characters, so that the marker lines
    * up.
    */
-  private static String oneColumnEach(String text) {
+  private static String toSingleColumnCharacters(String text) {
     StringBuilder shown = new StringBuilder(text.length());
     text.replace('\t', ' ')
         .codePoints()
@@ -70,12 +70,12 @@ final class SourceExcerpt {
     return shown.toString().stripTrailing();
   }
 
-  private static int columns(String text) {
+  private static int countColumns(String text) {
     return text.codePointCount(0, text.length());
   }
 
-  private static String cut(String text, int start) {
-    int columns = columns(text);
+  private static String clipToWidth(String text, int start) {
+    int columns = countColumns(text);
     int end = Math.min(columns, start + MAX_WIDTH);
     String middle =
         text.substring(text.offsetByCodePoints(0, start), text.offsetByCodePoints(0, end));

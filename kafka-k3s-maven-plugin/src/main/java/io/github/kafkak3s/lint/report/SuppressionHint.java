@@ -35,7 +35,7 @@ public final class SuppressionHint {
         // Skip lines that all environments share, because a comment there would also suppress the
         // finding in the other environments.
         .filter(finding -> !finding.isInSharedLine())
-        .map(finding -> line(finding, prefix))
+        .map(finding -> formatSuggestion(finding, prefix))
         .distinct()
         .limit(MAX_LINES)
         .forEach(lines::add);
@@ -45,7 +45,7 @@ public final class SuppressionHint {
     return lines;
   }
 
-  private static String line(Finding finding, String prefix) {
+  private static String formatSuggestion(Finding finding, String prefix) {
     Place place = finding.place();
     String rule = finding.rule().id();
     // JSON has no comments, so suggest an annotation for JSON files.

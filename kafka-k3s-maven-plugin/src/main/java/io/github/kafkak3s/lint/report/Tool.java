@@ -61,7 +61,7 @@ public record Tool(
   }
 
   /** Groups the findings by file path, relative to the repository root. */
-  Map<String, List<Finding>> byFile(LintReport report) {
+  Map<String, List<Finding>> groupByFile(LintReport report) {
     return report.findings().stream()
         .collect(Collectors.groupingBy(this::file, LinkedHashMap::new, Collectors.toList()));
   }
@@ -75,12 +75,12 @@ public record Tool(
   }
 
   /** Returns the URL of a rule's documentation page. */
-  static String page(Rule rule) {
-    return HOME + "/blob/main/docs/rules/" + rule.page();
+  static String rulePageUrl(Rule rule) {
+    return HOME + "/blob/main/docs/rules/" + rule.pageFileName();
   }
 
   /** Returns a finding's message, consequence and help as a single text. */
-  static String text(Finding finding) {
+  static String fullMessage(Finding finding) {
     StringBuilder text = new StringBuilder(finding.message());
     if (!finding.consequence().isEmpty()) {
       text.append(". What happens: ").append(finding.consequence());

@@ -42,7 +42,7 @@ final class AtomicWrite {
    */
   void perform(Comparison comparison) throws IOException {
     List<Comparison.Item> items =
-        comparison.files().stream().filter(item -> item.state().isWritten()).toList();
+        comparison.files().stream().filter(item -> item.state().needsWriting()).toList();
     planned = items.size();
     for (Comparison.Item item : items) {
       current = item.name();
@@ -57,7 +57,7 @@ final class AtomicWrite {
     }
     action = "removed";
     for (Comparison.Item item : comparison.files()) {
-      if (item.state().isRemoved()) {
+      if (item.state().needsRemoval()) {
         current = item.name();
         if (Files.deleteIfExists(item.path())) {
           removed.add(current);
@@ -67,7 +67,7 @@ final class AtomicWrite {
   }
 
   /** Deletes the remaining temporary files, and then any empty directories created by this run. */
-  void undoStaged() {
+  void deleteStagedFiles() {
     List<Path> paths = new ArrayList<>(staged.keySet());
     for (int i = created.size() - 1; i >= 0; i--) {
       paths.add(created.get(i));
@@ -92,7 +92,7 @@ final class AtomicWrite {
   }
 
   /** Describes how many files were written, for error messages. */
-  String progress() {
+  String describeProgress() {
     if (planned == 0) {
       return "no file had to be written";
     }

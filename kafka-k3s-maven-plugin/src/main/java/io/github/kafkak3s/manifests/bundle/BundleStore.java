@@ -39,7 +39,7 @@ public record BundleStore(Path output, String displayName) {
       findings.add(
           UNWRITABLE_OUTPUT,
           Place.ofFile(comparison.current()),
-          "this cannot be read: " + YamlSource.reason(e),
+          "this cannot be read: " + YamlSource.describeError(e),
           "");
       return Optional.empty();
     }
@@ -56,20 +56,21 @@ public record BundleStore(Path output, String displayName) {
    * @return the result, or empty if an error was reported
    */
   public Optional<WriteResult> write(Comparison comparison, Findings findings) {
-    if (rejects(comparison, findings)) {
+    if (reportConflicts(comparison, findings)) {
       return Optional.empty();
     }
     AtomicWrite write = new AtomicWrite();
     try {
       write.perform(comparison);
-      return Optional.of(new WriteResult(write.written(), comparison.unchanged(), write.removed()));
+      return Optional.of(
+          new WriteResult(write.written(), comparison.unchangedCount(), write.removed()));
     } catch (IOException e) {
-      write.undoStaged();
+      write.deleteStagedFiles();
       findings.add(
           UNWRITABLE_OUTPUT,
           Place.ofFile(write.current()),
           "this cannot be %s: %s; %s"
-              .formatted(write.action(), YamlSource.reason(e), write.progress()),
+              .formatted(write.action(), YamlSource.describeError(e), write.describeProgress()),
           write.written().isEmpty()
               ? "nothing was changed; fix the cause and run it again"
               : "every file is complete; fix the cause and run it again");
@@ -88,10 +89,10 @@ public record BundleStore(Path output, String displayName) {
     for (Comparison.Item item : comparison.files()) {
       if (item.state() == FileState.EDITED && lines.size() <= mostLines) {
         try {
-          lines.addAll(LineDiff.unified(
+          lines.addAll(LineDiff.unifiedDiff(
               item.name(), Files.readAllBytes(item.path()), "compiled", item.text()));
         } catch (IOException e) {
-          lines.add("--- " + item.name() + ": cannot be read: " + YamlSource.reason(e));
+          lines.add("--- " + item.name() + ": cannot be read: " + YamlSource.describeError(e));
         }
       }
     }
@@ -103,7 +104,7 @@ public record BundleStore(Path output, String displayName) {
     return first;
   }
 
-  private static boolean rejects(Comparison comparison, Findings findings) {
+  private static boolean reportConflicts(Comparison comparison, Findings findings) {
     int before = findings.errorCount();
     for (Comparison.Item item : comparison.files()) {
       Place place = Place.ofFile(item.name());

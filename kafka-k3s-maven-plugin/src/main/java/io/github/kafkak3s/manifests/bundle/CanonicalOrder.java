@@ -56,7 +56,7 @@ public final class CanonicalOrder {
           // The keys that hold the body of an object come last.
           + " spec data stringData binaryData";
 
-  private static final Map<String, Integer> RANKS = ranks();
+  private static final Map<String, Integer> RANKS = buildRanks();
 
   /**
    * Fields of built-in Kubernetes kinds that hold free-form maps, whose keys must not be reordered.
@@ -79,7 +79,7 @@ public final class CanonicalOrder {
     Map<String, Object> ordered = new LinkedHashMap<>();
     for (String key : keys) {
       Object value = object.get(key);
-      ordered.put(key, isData(key, value) ? value : ordered(value));
+      ordered.put(key, isFreeFormMap(key, value) ? value : sortKeysRecursively(value));
     }
     return ordered;
   }
@@ -93,17 +93,18 @@ public final class CanonicalOrder {
     return RANKS.getOrDefault(key, Integer.MAX_VALUE);
   }
 
-  private static Object ordered(Object value) {
+  private static Object sortKeysRecursively(Object value) {
     if (value instanceof Map<?, ?> map) {
       @SuppressWarnings(
-          "unchecked") // The cast is safe because map keys are always strings; the YAML writer rejects any other type.
+          "unchecked") // The cast is safe because map keys are always strings; the YAML writer
+      // rejects any other type.
       Map<String, ?> object = (Map<String, ?>) map;
       return of(object);
     }
     if (value instanceof List<?> list) {
       List<Object> items = new ArrayList<>(list.size());
       for (Object item : list) {
-        items.add(ordered(item));
+        items.add(sortKeysRecursively(item));
       }
       return items;
     }
@@ -114,7 +115,7 @@ public final class CanonicalOrder {
    * Returns whether a field holds a free-form map. This includes a Service's selector, but not a
    * selector with matchLabels or matchExpressions.
    */
-  private static boolean isData(String key, Object value) {
+  private static boolean isFreeFormMap(String key, Object value) {
     if (!(value instanceof Map<?, ?> map)) {
       return false;
     }
@@ -124,7 +125,7 @@ public final class CanonicalOrder {
             && !map.containsKey("matchExpressions");
   }
 
-  private static Map<String, Integer> ranks() {
+  private static Map<String, Integer> buildRanks() {
     Map<String, Integer> ranks = new HashMap<>();
     for (String key : READING_ORDER.split(" ")) {
       if (ranks.put(key, ranks.size()) != null) {

@@ -25,16 +25,16 @@ public record Comparison(List<Item> files) {
 
   /** Returns whether the files on disk match the compiled files exactly. */
   public boolean isClean() {
-    return drift().isEmpty();
+    return driftedFiles().isEmpty();
   }
 
   /** Returns the files that differ, in write order. */
-  public List<Item> drift() {
+  public List<Item> driftedFiles() {
     return files.stream().filter(item -> item.state() != FileState.UNCHANGED).toList();
   }
 
   /** Returns how many files need no change. */
-  public int unchanged() {
-    return files.size() - drift().size();
+  public int unchangedCount() {
+    return files.size() - driftedFiles().size();
   }
 }

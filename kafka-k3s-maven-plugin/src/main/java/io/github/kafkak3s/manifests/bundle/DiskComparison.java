@@ -42,7 +42,7 @@ final class DiskComparison {
   }
 
   Comparison compareWith(GeneratedOutput emission) throws IOException {
-    Optional<BasicFileAttributes> attributes = attributes(output);
+    Optional<BasicFileAttributes> attributes = readAttributes(output);
     Set<String> present = new TreeSet<>();
     if (attributes.isPresent()) {
       if (!attributes.get().isDirectory()) {
@@ -51,7 +51,7 @@ final class DiskComparison {
         return new Comparison(List.of(
             new Comparison.Item(output, displayName, stateOfNonDirectory(attributes.get()), "")));
       }
-      present = list(output);
+      present = listFileNames(output);
     }
     for (Bundle bundle : emission.bundles()) {
       compare(bundle);
@@ -63,7 +63,7 @@ final class DiskComparison {
         imagesName,
         stateOf(images, imagesName, emission.images(), true),
         emission.images()));
-    compareOthers(present, emission);
+    findObsoleteEntries(present, emission);
     compiled.addAll(others);
     return new Comparison(compiled);
   }
@@ -72,14 +72,14 @@ final class DiskComparison {
     Path directory = output.resolve(bundle.directory());
     String directoryName = displayName + "/" + bundle.directory();
     current = directoryName;
-    Optional<BasicFileAttributes> attributes = attributes(directory);
+    Optional<BasicFileAttributes> attributes = readAttributes(directory);
     if (attributes.isPresent() && !attributes.get().isDirectory()) {
       FileState state = stateOfNonDirectory(attributes.get());
       compiled.add(new Comparison.Item(directory, directoryName, state, ""));
       return;
     }
-    Set<String> present = attributes.isPresent() ? list(directory) : new TreeSet<>();
-    for (String file : inOrderOfWriting(bundle)) {
+    Set<String> present = attributes.isPresent() ? listFileNames(directory) : new TreeSet<>();
+    for (String file : fileNamesInWriteOrder(bundle)) {
       Path path = directory.resolve(file);
       String name = directoryName + "/" + file;
       String text = bundle.files().get(file);
@@ -92,7 +92,7 @@ final class DiskComparison {
       }
     }
     for (String file : present) {
-      FileState state = stateOfOther(directory.resolve(file), file, directoryName + "/" + file);
+      FileState state = stateOfExtraFile(directory.resolve(file), file, directoryName + "/" + file);
       if (state != null) {
         others.add(new Comparison.Item(directory.resolve(file), current, state, ""));
       }
@@ -103,7 +103,8 @@ final class DiskComparison {
    * Finds directories of bundles that are no longer compiled, and leftover top-level temporary
    * files.
    */
-  private void compareOthers(Set<String> present, GeneratedOutput emission) throws IOException {
+  private void findObsoleteEntries(Set<String> present, GeneratedOutput emission)
+      throws IOException {
     Set<String> known = new HashSet<>(Set.of(GeneratedOutput.GITOPS, GeneratedOutput.IMAGES));
     for (Bundle bundle : emission.bundles()) {
       known.add(bundle.directory());
@@ -125,7 +126,7 @@ final class DiskComparison {
   }
 
   private boolean containsGeneratedFiles(Path directory) throws IOException {
-    for (String file : list(directory)) {
+    for (String file : listFileNames(directory)) {
       Path path = directory.resolve(file);
       if (Files.isRegularFile(path, NOFOLLOW_LINKS) && Ownership.hasHeader(readPrefix(path))) {
         return true;
@@ -141,7 +142,7 @@ final class DiskComparison {
   private FileState stateOf(Path path, String name, String text, boolean oursByName)
       throws IOException {
     current = name;
-    Optional<BasicFileAttributes> found = attributes(path);
+    Optional<BasicFileAttributes> found = readAttributes(path);
     if (found.isEmpty()) {
       return FileState.MISSING;
     }
@@ -176,7 +177,7 @@ final class DiskComparison {
    * Returns the state of a file in a bundle directory that is not part of the compiled output, or
    * null if the file can be ignored.
    */
-  private FileState stateOfOther(Path path, String file, String name) throws IOException {
+  private FileState stateOfExtraFile(Path path, String file, String name) throws IOException {
     current = name;
     if (Ownership.isTemporary(file)) {
       return FileState.LEFTOVER;
@@ -193,7 +194,7 @@ final class DiskComparison {
     return isExpected ? null : FileState.EXTRA;
   }
 
-  private static List<String> inOrderOfWriting(Bundle bundle) {
+  private static List<String> fileNamesInWriteOrder(Bundle bundle) {
     List<String> names = new ArrayList<>(bundle.files().keySet());
     if (names.remove(Bundle.KUSTOMIZATION)) {
       names.add(Bundle.KUSTOMIZATION);
@@ -201,7 +202,7 @@ final class DiskComparison {
     return names;
   }
 
-  private static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
+  private static Optional<BasicFileAttributes> readAttributes(Path path) throws IOException {
     try {
       return Optional.of(Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS));
     } catch (NoSuchFileException e) {
@@ -209,7 +210,7 @@ final class DiskComparison {
     }
   }
 
-  private static Set<String> list(Path directory) throws IOException {
+  private static Set<String> listFileNames(Path directory) throws IOException {
     Set<String> names = new TreeSet<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {

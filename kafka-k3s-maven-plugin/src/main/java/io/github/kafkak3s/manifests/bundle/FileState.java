@@ -53,12 +53,12 @@ public enum FileState {
   }
 
   /** Returns whether the compiled text has to be written. */
-  boolean isWritten() {
+  boolean needsWriting() {
     return this == MISSING || this == EDITED;
   }
 
   /** Returns whether writing the output deletes a file in this state. */
-  boolean isRemoved() {
+  boolean needsRemoval() {
     return this == STALE || this == LEFTOVER;
   }
 }

@@ -31,19 +31,20 @@ public final class LineDiff {
    * @param what a one-word label for the new text, shown in the diff header
    * @param other the new text
    */
-  public static List<String> unified(String name, byte[] onDisk, String what, String other) {
+  public static List<String> unifiedDiff(String name, byte[] onDisk, String what, String other) {
     List<String> out = new ArrayList<>(List.of("--- " + name, "+++ " + name + " (" + what + ")"));
     if (onDisk.length > MAX_BYTES) {
       out.add("too large to compare: " + onDisk.length + " bytes");
       return out;
     }
-    List<Line> lines = merged(lines(new String(onDisk, StandardCharsets.UTF_8)), lines(other));
+    List<Line> lines =
+        alignLines(splitLines(new String(onDisk, StandardCharsets.UTF_8)), splitLines(other));
     addHunks(lines, out);
     return out.size() == 2 ? List.of() : out;
   }
 
   /** Splits text at LF. Lines keep their CR, and a last line without LF gets a marker. */
-  private static List<String> lines(String text) {
+  private static List<String> splitLines(String text) {
     List<String> lines = new ArrayList<>();
     int start = 0;
     while (start < text.length()) {
@@ -57,7 +58,7 @@ public final class LineDiff {
     return lines;
   }
 
-  private static List<Line> merged(List<String> before, List<String> after) {
+  private static List<Line> alignLines(List<String> before, List<String> after) {
     int head = 0;
     int shorter = Math.min(before.size(), after.size());
     while (head < shorter && before.get(head).equals(after.get(head))) {
@@ -70,7 +71,7 @@ public final class LineDiff {
     }
     List<Line> out = new ArrayList<>();
     before.subList(0, head).forEach(line -> out.add(new Line(' ', line)));
-    addMiddle(
+    addLcsDiff(
         before.subList(head, before.size() - tail), after.subList(head, after.size() - tail), out);
     before
         .subList(before.size() - tail, before.size())
@@ -79,7 +80,7 @@ public final class LineDiff {
   }
 
   /** Diffs two lists of lines with the dynamic-programming longest common subsequence algorithm. */
-  private static void addMiddle(List<String> before, List<String> after, List<Line> out) {
+  private static void addLcsDiff(List<String> before, List<String> after, List<Line> out) {
     int n = before.size();
     int m = after.size();
     int[][] longest = (long) n * m > MAX_PAIRS ? null : new int[n + 1][m + 1];
@@ -115,7 +116,7 @@ public final class LineDiff {
         if (last != i - 1 || i == 0) {
           out.add("@@ -" + oldLine + " +" + newLine + " @@");
         }
-        out.add(lines.get(i).sign() + visible(lines.get(i).text()));
+        out.add(lines.get(i).sign() + escapeAndTruncate(lines.get(i).text()));
         last = i;
       }
       oldLine += lines.get(i).sign() == '+' ? 0 : 1;
@@ -123,7 +124,7 @@ public final class LineDiff {
     }
   }
 
-  private static String visible(String line) {
+  private static String escapeAndTruncate(String line) {
     StringBuilder out = new StringBuilder();
     line.codePoints().limit(MAX_LINE_LENGTH).forEach(c -> {
       if (c == '\r') {

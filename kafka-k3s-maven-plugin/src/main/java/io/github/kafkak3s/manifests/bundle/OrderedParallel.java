@@ -18,7 +18,7 @@ public final class OrderedParallel {
    *
    * @param minParallel the minimum number of items for which parallel execution pays off
    */
-  public static <I, O> void each(
+  public static <I, O> void mapInOrder(
       List<I> items, int minParallel, Function<I, O> work, Consumer<O> taker) {
     for (int from = 0; from < items.size(); from += MAX_HELD) {
       List<I> some = items.subList(from, Math.min(items.size(), from + MAX_HELD));

@@ -54,12 +54,13 @@ public final class ClusterDns {
       String namespace,
       boolean isNamed,
       boolean isCertain) {
-    ResolvedHost to(Kind kind, Optional<Service> target, Optional<PodIdentity> podOfIt) {
+    ResolvedHost toResolvedHost(
+        Kind kind, Optional<Service> target, Optional<PodIdentity> podOfIt) {
       return new ResolvedHost(host, kind, namespace, target, podOfIt);
     }
 
-    ResolvedHost to(Kind kind) {
-      return to(kind, Optional.empty(), Optional.empty());
+    ResolvedHost toResolvedHost(Kind kind) {
+      return toResolvedHost(kind, Optional.empty(), Optional.empty());
     }
   }
 
@@ -107,13 +108,14 @@ public final class ClusterDns {
     }
     List<Interpretation> readings = interpretations(host, namespace);
     for (Interpretation reading : readings) {
-      ResolvedHost found = find(reading);
+      ResolvedHost found = resolveInterpretation(reading);
       if (found != null) {
         return found;
       }
     }
     for (Interpretation reading : readings) {
-      ResolvedHost meant = reading.pod.isEmpty() ? missingService(reading) : missingPod(reading);
+      ResolvedHost meant =
+          reading.pod.isEmpty() ? diagnoseMissingService(reading) : diagnoseMissingPod(reading);
       if (meant != null) {
         return meant;
       }
@@ -148,7 +150,7 @@ public final class ClusterDns {
     return readings;
   }
 
-  private ResolvedHost find(Interpretation reading) {
+  private ResolvedHost resolveInterpretation(Interpretation reading) {
     Optional<Service> service = service(reading.namespace, reading.service);
     if (service.isEmpty()) {
       return null;
@@ -160,7 +162,7 @@ public final class ClusterDns {
           || reading.isCertain
           || !service.get().object().namespace().isEmpty()
           || isNamespace(reading.namespace);
-      return isHere ? reading.to(Kind.SERVICE, service, Optional.empty()) : null;
+      return isHere ? reading.toResolvedHost(Kind.SERVICE, service, Optional.empty()) : null;
     }
     for (Workload workload : workloads) {
       Optional<PodIdentity> pod = pod(workload, reading.pod);
@@ -171,7 +173,7 @@ public final class ClusterDns {
               workload.object().namespace(), service.get().object().namespace())
           && workload.subdomain().equals(reading.service)
           && (service.get().selector().isEmpty() || service.get().selects(workload))) {
-        return reading.to(Kind.POD, service, pod);
+        return reading.toResolvedHost(Kind.POD, service, pod);
       }
     }
     return null;
@@ -181,7 +183,7 @@ public final class ClusterDns {
    * Diagnoses an unresolvable name of the form {@code <pod>.<service>}. Returns null if it does not
    * look like a pod name.
    */
-  private ResolvedHost missingPod(Interpretation reading) {
+  private ResolvedHost diagnoseMissingPod(Interpretation reading) {
     Optional<Service> service = service(reading.namespace, reading.service);
     boolean isCluster = reading.isCertain || service.isPresent();
     ResolvedHost elsewhere = null;
@@ -197,10 +199,10 @@ public final class ClusterDns {
             : isGoverned && service.isEmpty()
                 ? set.hasAll("Service") ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE
                 : Kind.BELOW_OTHER_SERVICE;
-        return reading.to(kind, service, pod);
+        return reading.toResolvedHost(kind, service, pod);
       }
       if (elsewhere == null && exists(pod.get()) && isGoverned) {
-        elsewhere = reading.to(Kind.OTHER_NAMESPACE, Optional.empty(), pod);
+        elsewhere = reading.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.empty(), pod);
       }
     }
     if (elsewhere != null) {
@@ -210,10 +212,10 @@ public final class ClusterDns {
       if (workload.subdomain().equals(reading.service)
           && K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)
           && !isNamespace(reading.service)) {
-        return reading.to(Kind.NO_SUCH_POD, service, Optional.empty());
+        return reading.toResolvedHost(Kind.NO_SUCH_POD, service, Optional.empty());
       }
     }
-    return reading.isCertain ? reading.to(Kind.NOT_IN_BUNDLE) : null;
+    return reading.isCertain ? reading.toResolvedHost(Kind.NOT_IN_BUNDLE) : null;
   }
 
   /**
@@ -227,19 +229,19 @@ public final class ClusterDns {
         && (reading.service.indexOf('-') > 0
             || reading.service.equals(workload.object().name())
             || !own.isEmpty()
-                && !NearestName.hint(reading.service, List.of(own)).isEmpty());
+                && !NearestName.didYouMeanHint(reading.service, List.of(own)).isEmpty());
   }
 
   /**
    * Diagnoses an unresolvable Service name. Returns null if it does not look like a Service name.
    */
-  private ResolvedHost missingService(Interpretation reading) {
+  private ResolvedHost diagnoseMissingService(Interpretation reading) {
     if (reading.isNamed && !reading.isCertain && !isNamespace(reading.namespace)) {
       return null;
     }
     for (Service service : services) {
       if (service.name().equals(reading.service)) {
-        return reading.to(Kind.OTHER_NAMESPACE, Optional.of(service), Optional.empty());
+        return reading.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.of(service), Optional.empty());
       }
     }
     for (Workload workload : workloads) {
@@ -251,11 +253,11 @@ public final class ClusterDns {
           && exists(pod.get())
           && pod.get().hostName().equals(Optional.of(reading.service))
           && K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)) {
-        return reading.to(Kind.BARE_POD, Optional.empty(), pod);
+        return reading.toResolvedHost(Kind.BARE_POD, Optional.empty(), pod);
       }
     }
     boolean isKnown = set.hasAll("Service");
-    return reading.to(
+    return reading.toResolvedHost(
         !reading.isNamed
             ? isKnown ? Kind.UNKNOWN_LABEL : Kind.OUTSIDE
             : isKnown && hasWorkloads(reading.namespace) ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE);
@@ -326,9 +328,10 @@ public final class ClusterDns {
     return hyphen > 0
             && workload.object().name().length() == hyphen
             && label.startsWith(workload.object().name())
-            && Digits.number(label.substring(hyphen + 1), 9) >= 0
+            && Digits.parseOrMinusOne(label.substring(hyphen + 1), 9) >= 0
         ? Optional.of(new PodIdentity(
-            workload, Digits.number(label.substring(hyphen + 1), 9) - workload.firstOrdinal()))
+            workload,
+            Digits.parseOrMinusOne(label.substring(hyphen + 1), 9) - workload.firstOrdinal()))
         : Optional.empty();
   }
 

@@ -42,8 +42,8 @@ public record ResolvedHost(
     /** The host has the form of a pod name under a valid Service, but no such pod exists. */
     NO_SUCH_POD,
     /**
-     * The host is a pod name under the wrong Service: the Service is not the pod's {@code
-     * serviceName}, or does not select the pod.
+     * The host is a pod name under the wrong Service: the Service is not the pod's
+     * {@code serviceName}, or does not select the pod.
      */
     BELOW_OTHER_SERVICE,
     /** A pod or Service that exists in the bundle, but in a different namespace. */
@@ -129,7 +129,7 @@ public record ResolvedHost(
    * Returns false only if the host is a Service that is known not to expose the port. Headless and
    * ExternalName Services do not restrict ports.
    */
-  public boolean isServed(int port) {
+  public boolean mayExposePort(int port) {
     if (kind != Kind.SERVICE
         || service.get().isHeadless()
         || service.get().type().equals("ExternalName")) {

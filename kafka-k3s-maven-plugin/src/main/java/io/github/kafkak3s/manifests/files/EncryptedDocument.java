@@ -12,7 +12,7 @@ public final class EncryptedDocument {
   private EncryptedDocument() {}
 
   /** Returns whether a document is SOPS-encrypted and its kind or name is unreadable. */
-  public static boolean is(YamlNode document) {
+  public static boolean isFullyEncrypted(YamlNode document) {
     return document.at("sops") != null
         && (document.textAt("kind").isEmpty()
             || document.textAt("kind").startsWith(BEGINNING)

@@ -91,14 +91,14 @@ public record ManifestSet(
     for (Map.Entry<String, List<YamlNode>> file : listed.documents().entrySet()) {
       List<K8sObject> ofFile = new ArrayList<>();
       for (YamlNode root : file.getValue()) {
-        add(root, ofFile, otherDocuments, kustomizations);
+        classifyDocument(root, ofFile, otherDocuments, kustomizations);
       }
       objects.put(file.getKey(), ofFile);
     }
     Kustomized kustomized = Kustomized.NOTHING;
     List<K8sObject> applied = new ArrayList<>();
     if (kustomizations.isEmpty()) {
-      objects.values().forEach(ofFile -> ofFile.removeIf(ProgramConfig::is));
+      objects.values().forEach(ofFile -> ofFile.removeIf(ProgramConfig::isToolConfig));
       objects.values().forEach(applied::addAll);
     } else {
       Set<String> helping = new HashSet<>();
@@ -111,7 +111,7 @@ public record ManifestSet(
       }
       helping.removeAll(taken);
       objects.forEach((file, ofFile) ->
-          ofFile.removeIf(object -> !taken.contains(file) && ProgramConfig.is(object)));
+          ofFile.removeIf(object -> !taken.contains(file) && ProgramConfig.isToolConfig(object)));
       objects.keySet().removeAll(helping);
       otherDocuments.removeIf(stray -> helping.contains(stray.file()));
       KustomizeBuild.Result built =
@@ -153,7 +153,7 @@ public record ManifestSet(
   public static ManifestSet of(Bundle bundle, String directory, Findings findings) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (Map.Entry<String, String> file : bundle.files().entrySet()) {
-      texts.put(FileNames.joined(directory, file.getKey()), file.getValue());
+      texts.put(FileNames.join(directory, file.getKey()), file.getValue());
     }
     return Manifests.parse(directory, texts, findings);
   }
@@ -184,7 +184,7 @@ public record ManifestSet(
   }
 
   /** Returns all objects, including objects in files that no kustomization lists. */
-  public List<K8sObject> written() {
+  public List<K8sObject> objectsIncludingUnlisted() {
     Set<K8sObject> all = new LinkedHashSet<>(objects);
     all.addAll(kustomized.unlisted());
     return List.copyOf(all);
@@ -194,7 +194,7 @@ public record ManifestSet(
    * Returns the directory's kustomization if it modifies objects, so that the applied objects
    * differ from their source files.
    */
-  public Optional<K8sObject> builder() {
+  public Optional<K8sObject> findModifyingKustomization() {
     for (K8sObject kustomization : kustomizations) {
       if (!kustomized.changed().isEmpty()
           && FileNames.directory(kustomization.file()).equals(directory)) {
@@ -215,7 +215,7 @@ public record ManifestSet(
 
   /** Returns a copy that also includes the files that no kustomization lists. */
   public ManifestSet withUnlisted() {
-    return with(written(), kustomized, sharedFiles);
+    return with(objectsIncludingUnlisted(), kustomized, sharedFiles);
   }
 
   /**
@@ -234,7 +234,7 @@ public record ManifestSet(
     return new ManifestSet(directory, texts, all, otherDocuments, kustomizations, built, shared);
   }
 
-  private static void add(
+  private static void classifyDocument(
       YamlNode root,
       List<K8sObject> objects,
       List<YamlNode> otherDocuments,
@@ -242,7 +242,7 @@ public record ManifestSet(
     if (!(root instanceof YamlMap map)
         || map.textAt("kind").isEmpty()
         || map.textAt("apiVersion").isEmpty()
-        || EncryptedDocument.is(map)) {
+        || EncryptedDocument.isFullyEncrypted(map)) {
       if (root instanceof YamlMap fields && FileNames.isKustomization(root.file())) {
         kustomizations.add(new K8sObject(fields));
       } else {
@@ -255,7 +255,7 @@ public record ManifestSet(
       kustomizations.add(object);
     } else if (object.kind().endsWith("List") && map.at("items") instanceof YamlList items) {
       for (YamlNode item : items.items()) {
-        add(item, objects, otherDocuments, kustomizations);
+        classifyDocument(item, objects, otherDocuments, kustomizations);
       }
     } else {
       objects.add(object);
@@ -273,18 +273,18 @@ public record ManifestSet(
           && object.name().equals(name)
           && K8sObject.maybeSameNamespace(object.namespace(), namespace)
           && (found == null || found.id().equals(object.id()))) {
-        found = found == null ? object : applied(found, object);
+        found = found == null ? object : effectiveDefinition(found, object);
       }
     }
     return Optional.ofNullable(found);
   }
 
   /** Returns the objects with duplicates resolved as {@code kubectl apply} would resolve them. */
-  public List<K8sObject> distinct() {
+  public List<K8sObject> distinctObjects() {
     Map<String, K8sObject> distinct = new LinkedHashMap<>();
     for (K8sObject object : objects) {
       String id = object.name().isEmpty() ? object.place().toString() : object.id();
-      distinct.merge(id, object, ManifestSet::applied);
+      distinct.merge(id, object, ManifestSet::effectiveDefinition);
     }
     return List.copyOf(distinct.values());
   }
@@ -293,7 +293,7 @@ public record ManifestSet(
    * Returns the definition that takes effect when an object is applied twice. This is the later
    * definition, unless it changes an immutable field.
    */
-  private static K8sObject applied(K8sObject first, K8sObject later) {
+  private static K8sObject effectiveDefinition(K8sObject first, K8sObject later) {
     String fields = first.node().textAt("immutable").equals("true")
         ? "data stringData binaryData"
         : IMMUTABLE.getOrDefault(first.kind(), "kind");
@@ -322,7 +322,9 @@ public record ManifestSet(
 
   /** Returns all objects that create pods, in order. */
   public List<Workload> workloads() {
-    return distinct().stream().flatMap(object -> object.workload().stream()).toList();
+    return distinctObjects().stream()
+        .flatMap(object -> object.workload().stream())
+        .toList();
   }
 
   /**

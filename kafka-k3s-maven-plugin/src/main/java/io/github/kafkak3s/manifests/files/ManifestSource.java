@@ -88,17 +88,17 @@ public final class ManifestSource {
   }
 
   public ManifestSet read(Findings findings) {
-    Parsed parsed = parsed(false);
+    Parsed parsed = parseFiles(false);
     findings.addAll(parsed.errors());
     return parsed.set();
   }
 
   /** Parses the files and caches the result for use by other bundles. */
-  ManifestSet share() {
-    return parsed(true).set();
+  ManifestSet parseAndCache() {
+    return parseFiles(true).set();
   }
 
-  private Parsed parsed(boolean isKept) {
+  private Parsed parseFiles(boolean isKept) {
     synchronized (this) {
       if (shared != null) {
         return shared;
@@ -110,12 +110,12 @@ public final class ManifestSource {
     files.forEach((name, path) -> {
       Findings unreadable = new Findings();
       if (data.contains(name)) {
-        YamlSource.bytes(path, name, YamlLimits.MANIFESTS, unreadable)
+        YamlSource.readBytes(path, name, YamlLimits.MANIFESTS, unreadable)
             .ifPresent(bytes -> contents.put(name, bytes));
       } else {
         text(name, path, unreadable).ifPresent(text -> texts.put(name, text));
       }
-      Manifests.reject(unreadable, faults);
+      Manifests.reportReadErrors(unreadable, faults);
     });
     Parsed parsed =
         new Parsed(Manifests.parse(directory, texts, contents, ignored, faults), faults);

@@ -100,15 +100,15 @@ public final class ManifestTree {
     Set<String> covered = new HashSet<>();
     directories.forEach((name, directory) -> {
       if (!directory.kustomizations.isEmpty() && !parts.contains(name)) {
-        add(name, covered, sources);
+        addBundle(name, covered, sources);
       }
     });
     // Also add the remaining directories. They have no kustomization, or their kustomizations
     // reference each other in a cycle, so that none is a root.
     directories.keySet().stream()
         .filter(name -> !parts.contains(name))
-        .forEach(name -> add(name, covered, sources));
-    directories.keySet().forEach(name -> add(name, covered, sources));
+        .forEach(name -> addBundle(name, covered, sources));
+    directories.keySet().forEach(name -> addBundle(name, covered, sources));
     sources.sort(Comparator.comparing(ManifestSource::directory));
     return List.copyOf(sources);
   }
@@ -144,7 +144,7 @@ public final class ManifestTree {
     }
   }
 
-  private void add(String name, Set<String> covered, List<ManifestSource> sources) {
+  private void addBundle(String name, Set<String> covered, List<ManifestSource> sources) {
     if (!covered.contains(name)) {
       SortedMap<String, Path> of = new TreeMap<>();
       Set<String> seen = new HashSet<>();
@@ -170,19 +170,19 @@ public final class ManifestTree {
       }
     }
     for (KustomizeFiles kustomization : directory.kustomizations) {
-      kustomization.data().forEach(file -> take(file, of));
+      kustomization.data().forEach(file -> addFileIfKnown(file, of));
       for (String file : kustomization.auxiliary()) {
-        take(file, of);
+        addFileIfKnown(file, of);
         collectUnlisted(name, FileNames.directory(file), of, seen);
       }
       for (String other : kustomization.included()) {
-        if (take(other, of)) {
+        if (addFileIfKnown(other, of)) {
           collectUnlisted(name, FileNames.directory(other), of, seen);
         } else {
           collect(other, of, seen);
         }
       }
-      collectUnlisted(name, FileNames.joined(name, "patches"), of, seen);
+      collectUnlisted(name, FileNames.join(name, "patches"), of, seen);
     }
   }
 
@@ -198,7 +198,7 @@ public final class ManifestTree {
     }
   }
 
-  private boolean take(String file, SortedMap<String, Path> of) {
+  private boolean addFileIfKnown(String file, SortedMap<String, Path> of) {
     Path path = files.get(file);
     if (path != null) {
       of.put(file, path);
@@ -216,7 +216,7 @@ public final class ManifestTree {
         for (String base : kustomization.included()) {
           Optional<Path> path = directories.containsKey(base)
               ? Optional.empty()
-              : path(directory.path, name, base).filter(ManifestTree::isKustomized);
+              : path(directory.path, name, base).filter(ManifestTree::hasKustomization);
           if (path.isPresent()) {
             visit(path.get(), base, NO_RECURSION);
             open.add(base);
@@ -236,7 +236,7 @@ public final class ManifestTree {
     }
   }
 
-  private static boolean isKustomized(Path directory) {
+  private static boolean hasKustomization(Path directory) {
     return FileNames.KUSTOMIZATIONS.stream()
         .anyMatch(file -> Files.isRegularFile(directory.resolve(file)));
   }
@@ -249,7 +249,7 @@ public final class ManifestTree {
         String file = entry.getFileName().toString();
         if (!Files.isDirectory(entry)) {
           if (FileNames.isManifest(file) && !PluginFiles.isReport(entry)) {
-            here.put(FileNames.joined(name, file), entry);
+            here.put(FileNames.join(name, file), entry);
           }
         } else if (!file.startsWith(".")
             && !Files.isSymbolicLink(entry)
@@ -262,12 +262,12 @@ public final class ManifestTree {
       findings.add(
           ManifestRules.NOT_A_MANIFEST,
           Place.ofFile(name),
-          "the directory cannot be read: " + YamlSource.reason(e),
+          "the directory cannot be read: " + YamlSource.describeError(e),
           "");
       return;
     }
-    if (here.containsKey(FileNames.joined(name, CHART))) {
-      rejectChart(FileNames.joined(name, CHART));
+    if (here.containsKey(FileNames.join(name, CHART))) {
+      rejectChart(FileNames.join(name, CHART));
       return;
     }
     if (!here.isEmpty()) {
@@ -275,7 +275,7 @@ public final class ManifestTree {
       directories.put(name, new Directory(path, here.keySet(), kustomizations(name, here)));
     }
     if (depth < MAX_DEPTH) {
-      below.forEach((file, entry) -> visit(entry, FileNames.joined(name, file), depth + 1));
+      below.forEach((file, entry) -> visit(entry, FileNames.join(name, file), depth + 1));
     } else if (depth == MAX_DEPTH && !below.isEmpty()) {
       findings.add(
           ManifestRules.NOT_A_MANIFEST,

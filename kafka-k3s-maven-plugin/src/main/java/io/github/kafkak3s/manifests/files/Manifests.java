@@ -46,7 +46,7 @@ public final class Manifests {
     List<ManifestSource> sources = ManifestSource.find(directory, displayName, findings);
     SiblingBundles neighbours = new SiblingBundles(sources);
     return sources.stream()
-        .map(source -> neighbours.complete(source.read(findings)))
+        .map(source -> neighbours.withRelatedObjects(source.read(findings)))
         .toList();
   }
 
@@ -75,7 +75,9 @@ public final class Manifests {
               YamlLimits.MANIFESTS,
               ofFile,
               ManifestRules.DUPLICATE_OBJECT));
-      ofFile.sorted().forEach(fault -> faults.add(TemplateText.explained(fault, text.getValue())));
+      ofFile
+          .sorted()
+          .forEach(fault -> faults.add(TemplateText.explainIfTemplate(fault, text.getValue())));
     }
     ManifestSet set = ManifestSet.of(directory, new ListedFiles(texts, documents, data, ignored));
     Map<String, String[]> lines = new HashMap<>();
@@ -83,7 +85,7 @@ public final class Manifests {
     for (Finding fault : faults.sorted()) {
       boolean isKey = fault.rule().equals(ManifestRules.DUPLICATE_OBJECT);
       Finding finding = isKey
-          ? duplicateKey(
+          ? duplicateKeyFinding(
               fault,
               set.usesKustomize(),
               lines.computeIfAbsent(
@@ -100,7 +102,7 @@ public final class Manifests {
    * Builds the finding for a duplicate key. Kustomize merges duplicate {@code annotations} and
    * rejects any other duplicate key.
    */
-  private static Finding duplicateKey(Finding fault, boolean isBuilt, String[] lines) {
+  private static Finding duplicateKeyFinding(Finding fault, boolean isBuilt, String[] lines) {
     Place place = fault.place();
     if (FileNames.isKustomization(place.file())) {
       return fault.withSeverity(Severity.WARNING).withConsequence("Kustomize keeps the last one");
@@ -120,7 +122,7 @@ public final class Manifests {
   }
 
   /** Reports read errors as KK1008 findings. */
-  static void reject(Findings faults, Findings findings) {
+  static void reportReadErrors(Findings faults, Findings findings) {
     faults.sorted().forEach(fault -> findings.add(ofRule(ManifestRules.NOT_A_MANIFEST, fault)));
   }
 }

@@ -21,9 +21,9 @@ final class ProgramConfig {
   private ProgramConfig() {}
 
   /** Returns whether an object is a tool's configuration file and not a Kubernetes resource. */
-  static boolean is(K8sObject object) {
+  static boolean isToolConfig(K8sObject object) {
     String version = object.node().textAt("apiVersion");
-    if (ApiFields.known().kind(version, object.kind()).isPresent()
+    if (ApiFields.instance().kind(version, object.kind()).isPresent()
         || object.group().equals(KAFKA_YAML)) {
       return false;
     }
@@ -52,14 +52,14 @@ final class ProgramConfig {
    */
   private static boolean hasNonStandardMetadata(K8sObject object) {
     if (object.node().at("metadata") instanceof YamlMap metadata) {
-      Set<String> fields = ApiFields.known()
+      Set<String> fields = ApiFields.instance()
           .kind("v1", "ConfigMap")
           .orElseThrow()
           .field("metadata")
           .fields()
           .keySet();
       for (String name : metadata.byName().keySet()) {
-        if (!fields.contains(name) && NearestName.hint(name, fields).isEmpty()) {
+        if (!fields.contains(name) && NearestName.didYouMeanHint(name, fields).isEmpty()) {
           return true;
         }
       }

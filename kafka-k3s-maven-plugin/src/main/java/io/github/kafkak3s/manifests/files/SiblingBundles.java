@@ -82,7 +82,7 @@ public final class SiblingBundles {
       return;
     }
     all.addAll(sources);
-    all.forEach(source -> directories.add(Deployer.normalized(source.directory())));
+    all.forEach(source -> directories.add(Deployer.normalizePath(source.directory())));
     AtomicLong left = new AtomicLong(MAX_TEXT);
     all.parallelStream().forEach(source -> source.load(left));
     Set<String> above = new HashSet<>();
@@ -116,7 +116,7 @@ public final class SiblingBundles {
   }
 
   /** Returns the bundle extended with related objects from other directories. */
-  public ManifestSet complete(ManifestSet set) {
+  public ManifestSet withRelatedObjects(ManifestSet set) {
     List<Workload> workloads = all.isEmpty() ? List.of() : set.workloads();
     if (workloads.isEmpty()) {
       return set;
@@ -126,7 +126,8 @@ public final class SiblingBundles {
       String namespace = workload.object().namespace();
       for (Reference reference : Reference.of(workload)) {
         if (set.find(reference.kind(), "", reference.name()).isEmpty()) {
-          nearest(set, reference.kind(), namespace, reference.name()).ifPresent(found::add);
+          findNearestObject(set, reference.kind(), namespace, reference.name())
+              .ifPresent(found::add);
         }
       }
     }
@@ -139,11 +140,11 @@ public final class SiblingBundles {
     }
     for (Deployer deployer : deployers()) {
       if (!set.texts().containsKey(deployer.object().file())
-          && applies(deployer, set.directory())) {
+          && deploysDirectory(deployer, set.directory())) {
         found.add(deployer.object());
       }
     }
-    return found.isEmpty() ? set : set.with(found, texts(found));
+    return found.isEmpty() ? set : set.with(found, sourceTextsOf(found));
   }
 
   private synchronized List<Deployer> deployers() {
@@ -161,9 +162,9 @@ public final class SiblingBundles {
    * Returns whether a Flux or Argo CD object deploys a directory. If the configured path has no
    * manifests of its own, Flux applies all directories below that path.
    */
-  private boolean applies(Deployer deployer, String directory) {
+  private boolean deploysDirectory(Deployer deployer, String directory) {
     if (directories.contains(deployer.path())) {
-      return deployer.path().equals(Deployer.normalized(directory));
+      return deployer.path().equals(Deployer.normalizePath(directory));
     }
     return deployer.object().is("Kustomization") && !deployer.path().isEmpty()
         ? selfAndAncestors(directory).stream().anyMatch(deployer::mayPointTo)
@@ -184,7 +185,7 @@ public final class SiblingBundles {
     }
   }
 
-  private SortedMap<String, String> texts(Set<K8sObject> found) {
+  private SortedMap<String, String> sourceTextsOf(Set<K8sObject> found) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (K8sObject object : found) {
       texts.put(object.file(), files.getOrDefault(object.file(), ""));
@@ -192,7 +193,7 @@ public final class SiblingBundles {
     return texts;
   }
 
-  private static Part part(K8sObject object) {
+  private static Part toImportablePart(K8sObject object) {
     Predicate<Workload> isFor = switch (object.kind()) {
       case "Namespace" -> workload -> object.name().equals(workload.object().namespace());
       case "LimitRange", "ResourceQuota" ->
@@ -213,14 +214,15 @@ public final class SiblingBundles {
   }
 
   /** Returns the named object whose path shares the longest prefix with the bundle's directory. */
-  private Optional<K8sObject> nearest(ManifestSet set, String kind, String namespace, String name) {
+  private Optional<K8sObject> findNearestObject(
+      ManifestSet set, String kind, String namespace, String name) {
     return named.computeIfAbsent(kind + "/" + name, key -> named(kind, name)).stream()
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), namespace)
             && !set.texts().containsKey(object.file()))
-        .max(Comparator.comparingInt(object -> common(object.file(), set.directory())));
+        .max(Comparator.comparingInt(object -> commonPathLength(object.file(), set.directory())));
   }
 
-  private static int common(String file, String directory) {
+  private static int commonPathLength(String file, String directory) {
     String shared = directory;
     while (!isBelow(FileNames.directory(file), shared)) {
       shared = FileNames.directory(shared);
@@ -272,8 +274,8 @@ public final class SiblingBundles {
     if (reads.incrementAndGet() > MAX_READ) {
       return List.of();
     }
-    ManifestSet set = source.share();
+    ManifestSet set = source.parseAndCache();
     files.putAll(set.texts());
-    return set.objects().stream().map(SiblingBundles::part).toList();
+    return set.objects().stream().map(SiblingBundles::toImportablePart).toList();
   }
 }

@@ -22,7 +22,7 @@ final class TemplateText {
    * Returns a finding about the template if the text looks like one, or else the original parse
    * error.
    */
-  static Finding explained(Finding fault, String text) {
+  static Finding explainIfTemplate(Finding fault, String text) {
     if (fault.rule().equals(ManifestRules.DUPLICATE_OBJECT) || text.indexOf('{') < 0) {
       return fault;
     }

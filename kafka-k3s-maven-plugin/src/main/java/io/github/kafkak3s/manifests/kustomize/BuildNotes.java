@@ -28,7 +28,7 @@ final class BuildNotes {
   }
 
   /** Subtracts from the work budget. Returns false if the budget is exhausted. */
-  boolean spend(long amount) {
+  boolean spendBudget(long amount) {
     left -= amount;
     return left >= 0;
   }

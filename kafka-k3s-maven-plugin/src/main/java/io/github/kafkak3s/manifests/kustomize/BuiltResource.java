@@ -29,8 +29,8 @@ final class BuiltResource {
   final List<K8sObject> before = new ArrayList<>();
 
   /**
-   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or {@code
-   * nameSuffix}. Each value joins the affixes, with a slash before each affix.
+   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or
+   * {@code nameSuffix}. Each value joins the affixes, with a slash before each affix.
    */
   final Map<String, String> affixes = new HashMap<>();
 
@@ -59,7 +59,7 @@ final class BuiltResource {
 
   void replaceWith(YamlNode node) {
     if (node != object.node() && node instanceof YamlMap map) {
-      object = object.changed(map);
+      object = object.withYaml(map);
     }
   }
 
@@ -79,7 +79,7 @@ final class BuiltResource {
   /**
    * Returns the namespace that Kustomize assumes, or an empty string for a cluster-scoped object.
    */
-  static String namespace(K8sObject object) {
+  static String effectiveNamespace(K8sObject object) {
     if (CLUSTER_WIDE.contains(object.kind()) && ApiGroups.isBuiltIn(object.group())) {
       return "";
     }
@@ -89,7 +89,10 @@ final class BuiltResource {
   /** Returns the key by which Kustomize identifies an object. */
   static List<String> id(K8sObject object) {
     return List.of(
-        object.node().textAt("apiVersion"), object.kind(), namespace(object), object.name());
+        object.node().textAt("apiVersion"),
+        object.kind(),
+        effectiveNamespace(object),
+        object.name());
   }
 
   static String version(K8sObject object) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * a {@code create} flag, and the {@code group}, {@code version} and {@code kind} it applies to.
  */
 record FieldSpecs(List<YamlNode> specs) {
-  private static final YamlNode DEFAULTS = KustomizationSchema.table("field-specs.yaml");
+  private static final YamlNode DEFAULTS = KustomizationSchema.loadYamlResource("field-specs.yaml");
   private static final Pattern STEP = Pattern.compile("(?<!\\\\)/");
   private static final String LIST = "[]";
   private static final Map<String, String> PODS = Map.of(
@@ -39,7 +39,7 @@ record FieldSpecs(List<YamlNode> specs) {
   }
 
   /** Returns whether an object matches the group, version and kind of a spec. */
-  static boolean isFor(YamlNode spec, K8sObject object) {
+  static boolean appliesTo(YamlNode spec, K8sObject object) {
     return isOneOf(spec.textAt("kind"), object.kind())
         && isOneOf(spec.textAt("group"), object.group())
         && isOneOf(spec.textAt("version"), BuiltResource.version(object));
@@ -56,20 +56,21 @@ record FieldSpecs(List<YamlNode> specs) {
    *     create fields
    * @param edit the edit, which receives an empty map for a newly created field
    */
-  void change(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {
+  void editMatchingFields(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {
     for (YamlNode spec : specs) {
-      if (isFor(spec, resource.object())) {
+      if (appliesTo(spec, resource.object())) {
         String pod = PODS.getOrDefault(resource.object().kind(), "spec/template/spec/");
         List<String> path = List.of(STEP.split(spec.textAt("path").replace("POD/", pod)));
         boolean isCreated = key != null
             && spec.textAt("create").equals("true")
             && path.size() < YamlLimits.LANGUAGE.depth();
-        resource.replaceWith(change(resource.object().node(), path, isCreated, key, edit));
+        resource.replaceWith(
+            editMatchingFields(resource.object().node(), path, isCreated, key, edit));
       }
     }
   }
 
-  private static YamlNode change(
+  private static YamlNode editMatchingFields(
       YamlNode node,
       List<String> path,
       boolean isCreated,
@@ -80,7 +81,7 @@ record FieldSpecs(List<YamlNode> specs) {
     }
     if (!(node instanceof YamlMap map)) {
       return node instanceof YamlList
-          ? YamlEdits.each(node, item -> change(item, path, isCreated, key, edit))
+          ? YamlEdits.editEach(node, item -> editMatchingFields(item, path, isCreated, key, edit))
           : node;
     }
     YamlMap changed = map;
@@ -89,7 +90,8 @@ record FieldSpecs(List<YamlNode> specs) {
       boolean isThere = old != null && !YamlEdits.isNull(old.value());
       if (isThere || isCreated && !path.get(0).endsWith(LIST)) {
         YamlNode from = isThere ? old.value() : map.with(Map.of());
-        YamlNode value = change(from, path.subList(1, path.size()), isCreated, key, edit);
+        YamlNode value =
+            editMatchingFields(from, path.subList(1, path.size()), isCreated, key, edit);
         boolean isInPlace = isThere && (key == null || value.place().equals(from.place()));
         changed = changed.with(isInPlace ? old.key() : key.with(name), value);
       }

@@ -41,9 +41,9 @@ public final class FileNames {
    * Resolves a relative path and removes {@code .} and {@code ..} segments. Keeps the directory's
    * leading {@code /} or {@code ./}, so the result matches the display names of its files.
    */
-  public static String resolved(String directory, String path) {
+  public static String resolve(String directory, String path) {
     List<String> steps = new ArrayList<>();
-    for (String step : joined(directory, path).split("/")) {
+    for (String step : join(directory, path).split("/")) {
       boolean isUp = step.equals("..") && !steps.isEmpty();
       if (isUp && !steps.get(steps.size() - 1).equals("..")) {
         steps.remove(steps.size() - 1);
@@ -64,7 +64,7 @@ public final class FileNames {
     return file.substring(0, Math.max(file.lastIndexOf('/'), 0));
   }
 
-  public static String joined(String directory, String file) {
+  public static String join(String directory, String file) {
     return directory.isEmpty() ? file : directory + "/" + file;
   }
 }

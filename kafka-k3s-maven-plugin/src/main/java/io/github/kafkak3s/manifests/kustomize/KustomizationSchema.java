@@ -32,16 +32,16 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
 
   /** Loads the schema lazily. */
   private static final class Table {
-    static final YamlNode TYPES = table("schema.yaml");
+    static final YamlNode TYPES = loadYamlResource("schema.yaml");
   }
 
-  static YamlNode table(String name) {
-    String text = Resources.text(KustomizationSchema.class, name);
+  static YamlNode loadYamlResource(String name) {
+    String text = Resources.readText(KustomizationSchema.class, name);
     return YamlReader.readAll(name, text, YamlLimits.LANGUAGE, new Findings()).get(0);
   }
 
   /** Returns whether a kustomization only lists resources. */
-  static boolean onlyLists(YamlMap fields) {
+  static boolean onlyListsResources(YamlMap fields) {
     return LISTING.containsAll(fields.byName().keySet())
         && fields.at("resources") instanceof YamlList list
         && list.items().stream().noneMatch(item -> item.textAt().isEmpty());
@@ -49,20 +49,21 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
 
   /** Returns the fields with canonical capitalization, omitting invalid and null fields. */
   YamlMap read(YamlMap written) {
-    YamlMap fields =
-        onlyLists(written) ? written : (YamlMap) read("", written, Table.TYPES.at("kustomization"));
+    YamlMap fields = onlyListsResources(written)
+        ? written
+        : (YamlMap) read("", written, Table.TYPES.at("kustomization"));
     String kind = fields.textAt("kind");
     String version = GROUP + (kind.equals("Component") ? "v1alpha1" : "v1beta1");
     if (!List.of("", "Kustomization", "Component").contains(kind)) {
-      invalid(
+      reportInvalid(
           fields.at("kind"),
-          "the kind of a kustomization must be Kustomization, not " + Texts.shown(kind),
+          "the kind of a kustomization must be Kustomization, not " + Texts.shortenForDisplay(kind),
           "set kind: Kustomization");
     } else if (!List.of("", version).contains(fields.textAt("apiVersion"))) {
-      invalid(fields.at("apiVersion"), "the apiVersion must be " + version, "correct it");
+      reportInvalid(fields.at("apiVersion"), "the apiVersion must be " + version, "correct it");
     } else if (written.without("apiVersion").without("kind").entries().stream()
         .allMatch(entry -> YamlEdits.isNull(entry.value()))) {
-      invalid(fields, "the kustomization is empty", "list its files under resources:");
+      reportInvalid(fields, "the kustomization is empty", "list its files under resources:");
     }
     return fields;
   }
@@ -72,7 +73,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
    * documents.
    */
   List<YamlNode> readAll(String type, List<YamlNode> documents) {
-    return items(type + "s", documents, Table.TYPES.at(type));
+    return readItems(type + "s", documents, Table.TYPES.at(type));
   }
 
   /** Validates a value against a schema type. Returns null if the value is invalid. */
@@ -93,7 +94,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
             .orElse("a string")
         : value.kind();
     if (!found.equals(wanted)) {
-      invalid(
+      reportInvalid(
           value,
           "%s of the kustomization must be %s, not %s".formatted(name, wanted, found),
           type.at("path") != null
@@ -104,17 +105,18 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
       return null;
     }
     if (value instanceof YamlList list) {
-      return list.with(items(name, list.items(), type.at("0")));
+      return list.with(readItems(name, list.items(), type.at("0")));
     }
     return value instanceof YamlMap map ? read(name, map, ((YamlMap) type).byName()) : value;
   }
 
-  private List<YamlNode> items(String name, List<YamlNode> items, YamlNode type) {
+  private List<YamlNode> readItems(String name, List<YamlNode> items, YamlNode type) {
     items.stream()
         .filter(item -> YamlEdits.isNull(item)
             && FileNames.isKustomization(item.file())
             && !MAY_BE_BLANK.contains(name))
-        .forEach(item -> invalid(item, "an item in " + name + " is blank", "remove its dash"));
+        .forEach(
+            item -> reportInvalid(item, "an item in " + name + " is blank", "remove its dash"));
     return items.stream()
         .map(item -> read("an item in " + name, item, type))
         .filter(item -> !YamlEdits.isNull(item))
@@ -129,12 +131,14 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
           .findFirst()
           .orElse(entry.name());
       YamlMap.Entry type = types.getOrDefault(field, types.get("*"));
-      YamlNode value = type == null ? null : read(Texts.shown(field), entry.value(), type.value());
+      YamlNode value =
+          type == null ? null : read(Texts.shortenForDisplay(field), entry.value(), type.value());
       if (type == null && isStrict) {
-        String hint = NearestName.hint(field, types.keySet());
-        invalid(
+        String hint = NearestName.didYouMeanHint(field, types.keySet());
+        reportInvalid(
             entry.key(),
-            (name.isEmpty() ? "a kustomization" : name) + " has no field " + Texts.shown(field),
+            (name.isEmpty() ? "a kustomization" : name) + " has no field "
+                + Texts.shortenForDisplay(field),
             hint.isEmpty() ? "remove the field, or correct its name" : hint);
       } else if (!YamlEdits.isNull(value)) {
         entries.put(field, new YamlMap.Entry(entry.key().with(field), value));
@@ -145,7 +149,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     return map.with(entries);
   }
 
-  private void invalid(YamlNode where, String message, String help) {
+  private void reportInvalid(YamlNode where, String message, String help) {
     notes.add(Kustomized.Effect.INVALID, where, message, help);
   }
 }

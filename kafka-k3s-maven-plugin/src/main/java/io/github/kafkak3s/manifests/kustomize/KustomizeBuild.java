@@ -70,7 +70,7 @@ public final class KustomizeBuild {
       }
     }
     kustomizations.replaceAll(
-        (name, each) -> each.changed(new KustomizationSchema(notes, true).read(each.node())));
+        (name, each) -> each.withYaml(new KustomizationSchema(notes, true).read(each.node())));
   }
 
   private static String directory(K8sObject kustomization) {
@@ -93,7 +93,7 @@ public final class KustomizeBuild {
         Set<K8sObject> before = Set.copyOf(taken);
         Layer layer = new Layer(notes);
         layer.isIncomplete = root.is("Component");
-        accumulate(root, layer);
+        evaluateKustomization(root, layer);
         finish(layer);
         layer.resources.removeIf(each -> before.contains(each.object().written()));
         resources.addAll(layer.resources);
@@ -105,10 +105,10 @@ public final class KustomizeBuild {
     // If the build exceeded its budget, use the remaining listed objects unchanged.
     unlisted.removeIf(
         each -> listed.contains(each.file()) && resources.add(new BuiltResource(each)));
-    return result(resources, unlisted);
+    return buildResult(resources, unlisted);
   }
 
-  private Result result(List<BuiltResource> resources, List<K8sObject> unlisted) {
+  private Result buildResult(List<BuiltResource> resources, List<K8sObject> unlisted) {
     resources.sort(Comparator.comparing(resource -> resource.object().written().place()));
     List<K8sObject> all = new ArrayList<>();
     List<K8sObject> unknown = new ArrayList<>();
@@ -137,16 +137,16 @@ public final class KustomizeBuild {
             List.copyOf(notes.problems)));
   }
 
-  private void accumulate(K8sObject kustomization, Layer layer) {
+  private void evaluateKustomization(K8sObject kustomization, Layer layer) {
     built.add(kustomization);
     open.add(kustomization);
     YamlMap fields = kustomization.node();
     String directory = directory(kustomization);
-    for (YamlNode path : KustomizeFiles.items(fields, "resources", "bases")) {
+    for (YamlNode path : KustomizeFiles.itemsOfFields(fields, "resources", "bases")) {
       add(directory, (YamlScalar) path, false, layer);
     }
     rejectDuplicates(layer);
-    if (!KustomizationSchema.onlyLists(fields)) {
+    if (!KustomizationSchema.onlyListsResources(fields)) {
       for (YamlNode path : fields.itemsAt("configurations")) {
         new KustomizationSchema(notes, true)
             .readAll("configuration", files.documents(layer, directory, path, false))
@@ -161,11 +161,14 @@ public final class KustomizeBuild {
   }
 
   private void add(String directory, YamlScalar path, boolean isComponent, Layer layer) {
-    String name = FileNames.resolved(directory, path.text());
+    String name = FileNames.resolve(directory, path.text());
     K8sObject other = kustomizations.get(name);
-    String lists = "the kustomization lists " + Texts.shown(path.text());
+    String lists = "the kustomization lists " + Texts.shortenForDisplay(path.text());
     if (KustomizeFiles.isRemote(path.text())) {
-      layer.addExternal(path, ListedFiles.remote(path), new Kustomized.External(path.text(), ""));
+      layer.addExternal(
+          path,
+          ListedFiles.describeUnavailablePath(path),
+          new Kustomized.External(path.text(), ""));
     } else if (other == null
         && !isComponent
         && (FileNames.isManifest(name) || objects.containsKey(name))) {
@@ -173,12 +176,12 @@ public final class KustomizeBuild {
       if (!objects.containsKey(name) && files.ignored().contains(name)) {
         layer.addExternal(
             path,
-            ListedFiles.remote(path),
+            ListedFiles.describeUnavailablePath(path),
             new Kustomized.External(path.text(), name.contains("secret") ? "Secret" : ""));
       }
       layer.isIncomplete |= files.documents().getOrDefault(name, List.of()).isEmpty();
       for (K8sObject object : objects.getOrDefault(name, List.of())) {
-        if (notes.spend(1)) {
+        if (notes.spendBudget(1)) {
           taken.add(object);
           layer.resources.add(new BuiltResource(object));
         }
@@ -192,7 +195,7 @@ public final class KustomizeBuild {
                   : " in a cycle"),
           other == null ? "add the directory, or remove the line" : "remove the line");
       layer.isIncomplete = true;
-    } else if (open.size() >= MAX_DEPTH || !notes.spend(COST)) {
+    } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST)) {
       // Limit exponential growth: ten levels that each include the next twice yield 1,024 copies.
       layer.addExternal(path, "so many nested kustomizations", new Kustomized.External("", ""));
     } else {
@@ -206,7 +209,7 @@ public final class KustomizeBuild {
             "move it to " + (isComponent ? "resources:" : "components:"));
       }
       Layer own = other.is("Component") ? layer : new Layer(notes);
-      accumulate(other, own);
+      evaluateKustomization(other, own);
       if (own != layer) {
         layer.addAll(own);
       }
@@ -219,7 +222,7 @@ public final class KustomizeBuild {
    */
   private void configure(YamlNode configuration, Layer layer) {
     layer.configurations.add(configuration);
-    for (YamlNode spec : KustomizeFiles.items(
+    for (YamlNode spec : KustomizeFiles.itemsOfFields(
         configuration, "namePrefix", "nameSuffix", "commonLabels", "commonAnnotations")) {
       if (spec.at("kind") != null && spec.textAt("path").matches("metadata/\\w+")) {
         notes.markUnresolved(
@@ -253,14 +256,14 @@ public final class KustomizeBuild {
       for (YamlNode entry : fields.itemsAt(field)) {
         if (entry.textAt("name").isEmpty()) {
           notes.reject(fields.byName().get(field).key(), "a generator has no name", "add name:");
-        } else if (layer.spend(entry, 1)) {
+        } else if (layer.spendBudgetPerObject(entry, 1)) {
           new KustomizeGenerator(layer, files, (YamlMap) entry, field.startsWith("secret"))
               .generate(fields);
         }
       }
     }
     for (YamlNode chart :
-        KustomizeFiles.items(fields, "helmCharts", "helmChartInflationGenerator")) {
+        KustomizeFiles.itemsOfFields(fields, "helmCharts", "helmChartInflationGenerator")) {
       String name = chart.textAt("name") + chart.textAt("chartName");
       layer.addExternal(
           chart, "the output of the chart " + name, new Kustomized.External(name, ""));
@@ -300,7 +303,7 @@ public final class KustomizeBuild {
             : value;
     for (BuiltResource resource : layer.resources) {
       if (resource.isHashed && !resource.isUnknown) {
-        KustomizeGenerator.hash(resource);
+        KustomizeGenerator.appendHashSuffix(resource);
       }
       for (YamlNode subject : resource.object().is("RoleBinding")
           ? resource.object().node().itemsAt("subjects")
@@ -311,14 +314,17 @@ public final class KustomizeBuild {
         }
       }
       // Kustomize parses YAML 1.2, so yes and off are strings and are quoted in the output.
-      resource.replaceWith(YamlEdits.eachLegacyBoolean(resource.object().node(), quoted));
+      resource.replaceWith(YamlEdits.editLegacyBooleans(resource.object().node(), quoted));
       // Kustomize rewrites every top-level annotation as a string.
-      resource.replaceWith(YamlEdits.change(
-          resource.object().node(), map -> YamlEdits.each(map, quoted), "metadata", "annotations"));
+      resource.replaceWith(YamlEdits.editAtPath(
+          resource.object().node(),
+          map -> YamlEdits.editEach(map, quoted),
+          "metadata",
+          "annotations"));
     }
     new KustomizeNames(layer).updateReferences();
     if (!layer.vars.isEmpty()) {
-      KustomizeReplacements.expand(layer);
+      KustomizeReplacements.expandVars(layer);
     }
     layer.resources.removeIf(resource ->
         !resource.object().annotations().getOrDefault(LOCAL, "false").equals("false"));

@@ -26,28 +26,29 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     KustomizePatches patches =
         new KustomizePatches(layer, files, directory, kustomization.is("Component"));
     KustomizeReplacements replacements = new KustomizeReplacements(layer, files, directory);
-    each(patches::apply, "patchesStrategicMerge", "patches");
-    each(text -> namespace(fields.byName().get("namespace").key(), text), "namespace");
-    each(text -> affix("namePrefix", text.textAt(), ""), "namePrefix");
-    each(text -> affix("nameSuffix", "", text.textAt()), "nameSuffix");
-    each(this::labels, "labels");
+    applyToEachEntry(patches::apply, "patchesStrategicMerge", "patches");
+    applyToEachEntry(
+        text -> applyNamespace(fields.byName().get("namespace").key(), text), "namespace");
+    applyToEachEntry(text -> applyNameAffix("namePrefix", text.textAt(), ""), "namePrefix");
+    applyToEachEntry(text -> applyNameAffix("nameSuffix", "", text.textAt()), "nameSuffix");
+    applyToEachEntry(this::applyLabels, "labels");
     add(
         fields.at("commonLabels"),
         FieldSpecs.of(
             layer, "labels", "templateLabels", "volumeClaimTemplateLabels", "commonLabels"));
     add(fields.at("commonAnnotations"), FieldSpecs.of(layer, "commonAnnotations"));
-    each(patches::apply, "patchesJson6902");
-    each(this::replicas, "replicas");
-    each(this::image, "images", "imageTags");
-    each(replacements::apply, "replacements");
-    each(path -> transformers(path, directory, patches), "transformers");
-    each(replacements::declare, "vars");
+    applyToEachEntry(patches::apply, "patchesJson6902");
+    applyToEachEntry(this::applyReplicas, "replicas");
+    applyToEachEntry(this::applyImageOverride, "images", "imageTags");
+    applyToEachEntry(replacements::apply, "replacements");
+    applyToEachEntry(path -> applyTransformers(path, directory, patches), "transformers");
+    applyToEachEntry(replacements::declare, "vars");
   }
 
-  private void each(Consumer<YamlNode> transformer, String... fields) {
-    for (YamlNode entry : KustomizeFiles.items(kustomization.node(), fields)) {
+  private void applyToEachEntry(Consumer<YamlNode> transformer, String... fields) {
+    for (YamlNode entry : KustomizeFiles.itemsOfFields(kustomization.node(), fields)) {
       try {
-        if (layer.spend(entry, 4)) {
+        if (layer.spendBudgetPerObject(entry, 4)) {
           transformer.accept(entry);
         }
       } catch (IllegalArgumentException e) {
@@ -56,7 +57,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     }
   }
 
-  private void namespace(YamlScalar key, YamlNode namespace) {
+  private void applyNamespace(YamlScalar key, YamlNode namespace) {
     FieldSpecs specs = FieldSpecs.of(layer, "namespace");
     UnaryOperator<YamlNode> ofDefault = subject -> subject.textAt("name").equals("default")
         ? YamlEdits.set((YamlMap) subject, key, namespace, "namespace")
@@ -64,29 +65,30 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     for (BuiltResource resource : layer.resources) {
       resource.rememberIdentity();
       K8sObject object = resource.object();
-      if (!BuiltResource.namespace(object).isEmpty()) {
+      if (!BuiltResource.effectiveNamespace(object).isEmpty()) {
         resource.replaceWith(YamlEdits.set(object.node(), key, namespace, "metadata", "namespace"));
       }
       if (object.is("RoleBinding") || object.is("ClusterRoleBinding")) {
-        resource.replaceWith(YamlEdits.change(
-            resource.object().node(), list -> YamlEdits.each(list, ofDefault), "subjects"));
+        resource.replaceWith(YamlEdits.editAtPath(
+            resource.object().node(), list -> YamlEdits.editEach(list, ofDefault), "subjects"));
       }
-      specs.change(resource, key, old -> namespace);
+      specs.editMatchingFields(resource, key, old -> namespace);
     }
   }
 
-  private void affix(String field, String prefix, String suffix) {
+  private void applyNameAffix(String field, String prefix, String suffix) {
     FieldSpecs specs = FieldSpecs.of(layer, field);
     for (BuiltResource resource : layer.resources) {
       if (!KEEP_THEIR_NAME.contains(resource.object().kind())) {
         resource.rememberIdentity();
         resource.affixes.merge(field, "/" + prefix + suffix, String::concat);
-        specs.change(resource, null, YamlEdits.text(name -> prefix + name + suffix));
+        specs.editMatchingFields(
+            resource, null, YamlEdits.textEdit(name -> prefix + name + suffix));
       }
     }
   }
 
-  private void labels(YamlNode entry) {
+  private void applyLabels(YamlNode entry) {
     boolean isSelecting = entry.textAt("includeSelectors").equals("true");
     boolean isOfTemplates = isSelecting || entry.textAt("includeTemplates").equals("true");
     // Before Kustomize API 0.21.3 added includeVolumeClaimTemplates, includeTemplates also labelled
@@ -107,20 +109,21 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
 
   /** Adds labels or annotations. */
   private void add(YamlNode pairs, FieldSpecs specs) {
-    if (pairs instanceof YamlMap map && layer.spend(pairs, map.entries().size())) {
+    if (pairs instanceof YamlMap map
+        && layer.spendBudgetPerObject(pairs, map.entries().size())) {
       map.entries().stream().findFirst().ifPresent(first -> {
         for (BuiltResource resource : layer.resources) {
-          specs.change(resource, first.key(), old -> YamlEdits.joined(old, pairs));
+          specs.editMatchingFields(resource, first.key(), old -> YamlEdits.mergeMaps(old, pairs));
         }
       });
     }
   }
 
-  private void replicas(YamlNode entry) {
+  private void applyReplicas(YamlNode entry) {
     FieldSpecs specs = FieldSpecs.of(layer, "replicas");
     String name = entry.textAt("name");
     List<BuiltResource> found = layer.find(object -> object.name().equals(name)
-        && specs.specs().stream().anyMatch(spec -> FieldSpecs.isFor(spec, object)));
+        && specs.specs().stream().anyMatch(spec -> FieldSpecs.appliesTo(spec, object)));
     if (found.isEmpty()) {
       layer.reportNoMatch(
           Effect.REJECTED,
@@ -132,7 +135,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
       YamlMap.Entry count = fields.getOrDefault("count", fields.get("name"));
       YamlNode number =
           fields.containsKey("count") ? count.value() : count.key().plain("0");
-      found.forEach(resource -> specs.change(resource, count.key(), old -> number));
+      found.forEach(resource -> specs.editMatchingFields(resource, count.key(), old -> number));
     }
   }
 
@@ -140,7 +143,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
    * Applies an {@code images} entry. A new tag or digest replaces both the old tag and the old
    * digest.
    */
-  private void image(YamlNode entry) {
+  private void applyImageOverride(YamlNode entry) {
     String name = entry.textAt("name");
     Optional<YamlMap.Entry> written = Stream.of("newTag", "digest", "newName", "tagSuffix")
         .filter(field -> !entry.textAt(field).isEmpty())
@@ -153,16 +156,17 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
         return old;
       }
       found.add(old);
-      return ((YamlScalar) written.orElseThrow().value()).with(image(old.textAt(), entry));
+      return ((YamlScalar) written.orElseThrow().value())
+          .with(applyImageOverride(old.textAt(), entry));
     };
     FieldSpecs specs = FieldSpecs.of(layer, "images");
     for (BuiltResource resource :
         written.isPresent() ? layer.resources : List.<BuiltResource>of()) {
       YamlScalar key = written.get().key();
       if (!resource.object().is("CustomResourceDefinition")) {
-        resource.replaceWith(containers(resource.object().node(), key, edit));
+        resource.replaceWith(rewriteContainerImages(resource.object().node(), key, edit));
       }
-      specs.change(resource, key, edit);
+      specs.editMatchingFields(resource, key, edit);
     }
     boolean isShared = kustomization.is("Component");
     if (written.isPresent() && found.isEmpty() && name.contains("kafka") && !isShared) {
@@ -174,7 +178,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
     }
   }
 
-  private static String image(String old, YamlNode entry) {
+  private static String applyImageOverride(String old, YamlNode entry) {
     int at = (old + "@").indexOf('@');
     int colon = old.indexOf(':', old.lastIndexOf('/', at) + 1);
     int end = colon < 0 ? at : Math.min(colon, at);
@@ -189,17 +193,18 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
   }
 
   /** Rewrites the images of all containers, at any nesting depth. */
-  private static YamlNode containers(YamlNode node, YamlScalar key, UnaryOperator<YamlNode> edit) {
+  private static YamlNode rewriteContainerImages(
+      YamlNode node, YamlScalar key, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar) {
       return node;
     }
-    YamlNode changed = YamlEdits.each(node, value -> containers(value, key, edit));
+    YamlNode changed = YamlEdits.editEach(node, value -> rewriteContainerImages(value, key, edit));
     UnaryOperator<YamlNode> ofContainer =
         one -> one instanceof YamlMap map && map.at("image") != null
             ? map.with(key.with("image"), edit.apply(map.at("image")))
             : one;
     for (String field : List.of("containers", "initContainers")) {
-      changed = YamlEdits.change(changed, list -> YamlEdits.each(list, ofContainer), field);
+      changed = YamlEdits.editAtPath(changed, list -> YamlEdits.editEach(list, ofContainer), field);
     }
     return changed;
   }
@@ -208,7 +213,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
    * Applies the built-in label, annotation and patch transformers. Other transformers are recorded
    * as unresolved.
    */
-  private void transformers(YamlNode path, String directory, KustomizePatches patches) {
+  private void applyTransformers(YamlNode path, String directory, KustomizePatches patches) {
     boolean isInline = KustomizeFiles.isInline(path);
     List<YamlNode> all = isInline || FileNames.isManifest(path.textAt())
         ? files.documents(layer, directory, path, isInline)

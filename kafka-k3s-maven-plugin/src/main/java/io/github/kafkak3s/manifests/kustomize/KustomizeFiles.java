@@ -39,18 +39,18 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
     YamlMap fields = new KustomizationSchema(new BuildNotes(0), true).read(kustomization);
     KustomizeFiles files =
         new KustomizeFiles(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
-    for (YamlNode path : items(fields, "resources", "bases", "components")) {
+    for (YamlNode path : itemsOfFields(fields, "resources", "bases", "components")) {
       add(directory, path, files.included);
     }
-    for (YamlNode path : items(fields, AUXILIARY_FIELDS.toArray(String[]::new))) {
+    for (YamlNode path : itemsOfFields(fields, AUXILIARY_FIELDS.toArray(String[]::new))) {
       add(directory, path, files.auxiliary);
     }
-    for (YamlNode entry : items(fields, "patches", "patchesJson6902", "replacements")) {
+    for (YamlNode entry : itemsOfFields(fields, "patches", "patchesJson6902", "replacements")) {
       add(directory, entry.at("path"), files.auxiliary);
     }
     add(directory, fields.at("openapi", "path"), files.auxiliary);
-    for (YamlNode generator : items(fields, "configMapGenerator", "secretGenerator")) {
-      for (YamlNode source : items(generator, "files", "envs", "env")) {
+    for (YamlNode generator : itemsOfFields(fields, "configMapGenerator", "secretGenerator")) {
+      for (YamlNode source : itemsOfFields(generator, "files", "envs", "env")) {
         add(directory, withoutKey((YamlScalar) source), files.data);
       }
     }
@@ -59,7 +59,7 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
   }
 
   /** Returns the items of the given list fields. A scalar field counts as a single item. */
-  static List<YamlNode> items(YamlNode map, String... fields) {
+  static List<YamlNode> itemsOfFields(YamlNode map, String... fields) {
     List<YamlNode> items = new ArrayList<>();
     for (String field : fields) {
       items.addAll(map.textAt(field).isEmpty() ? map.itemsAt(field) : List.of(map.at(field)));
@@ -84,7 +84,7 @@ public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<St
 
   private static void add(String directory, YamlNode item, Set<String> names) {
     if (item instanceof YamlScalar path && !isInline(path) && !isRemote(path.text())) {
-      names.add(FileNames.resolved(directory, path.text()));
+      names.add(FileNames.resolve(directory, path.text()));
     }
   }
 }

@@ -47,12 +47,13 @@ final class KustomizeGenerator {
     this.entry = entry;
     this.name = (YamlScalar) entry.at("name");
     this.isSecret = isSecret;
-    KustomizeFiles.items(entry, "envs", "env").forEach(path -> variables((YamlScalar) path));
-    entry.itemsAt("literals").forEach(literal -> literal((YamlScalar) literal));
-    entry.itemsAt("files").forEach(source -> file((YamlScalar) source));
+    KustomizeFiles.itemsOfFields(entry, "envs", "env")
+        .forEach(path -> addEnvFile((YamlScalar) path));
+    entry.itemsAt("literals").forEach(literal -> addLiteral((YamlScalar) literal));
+    entry.itemsAt("files").forEach(source -> addFile((YamlScalar) source));
   }
 
-  private void variables(YamlScalar path) {
+  private void addEnvFile(YamlScalar path) {
     find(path, isSecret || path.text().matches("(.*/)?\\.env[^/]*")).ifPresent(file -> {
       String text = new String(files.bytes(file), UTF_8);
       if (!Arrays.equals(text.getBytes(UTF_8), files.bytes(file))) {
@@ -72,7 +73,7 @@ final class KustomizeGenerator {
     });
   }
 
-  private void literal(YamlScalar literal) {
+  private void addLiteral(YamlScalar literal) {
     String[] pair = literal.text().split("=", 2);
     if (pair.length < 2 || pair[0].isEmpty()) {
       reject("has a literal that is not key=value", "write it as key=value");
@@ -82,7 +83,7 @@ final class KustomizeGenerator {
     add(literal.with(pair[0]), literal.with(value), value.getBytes(UTF_8));
   }
 
-  private void file(YamlScalar source) {
+  private void addFile(YamlScalar source) {
     YamlScalar path = KustomizeFiles.withoutKey(source);
     String text = source.text();
     String key = text.contains("=")
@@ -103,7 +104,7 @@ final class KustomizeGenerator {
     Optional<String> file = files.find(layer, FileNames.directory(entry.file()), path, isPrivate);
     if (file.isPresent()
         && (isSecret && files.ignored().contains(file.get())
-            || !layer.notes.spend(files.bytes(file.get()).length))) {
+            || !layer.notes.spendBudget(files.bytes(file.get()).length))) {
       layer.notes.markUnresolved(List.of(), path, "the content of " + path.text());
       file = Optional.empty();
     }
@@ -113,7 +114,9 @@ final class KustomizeGenerator {
 
   private void add(YamlScalar key, YamlScalar value, byte[] bytes) {
     if (texts.containsKey(key.text()) || binaries.containsKey(key.text())) {
-      reject("has the key %s twice".formatted(Texts.shown(key.text())), "remove one of them");
+      reject(
+          "has the key %s twice".formatted(Texts.shortenForDisplay(key.text())),
+          "remove one of them");
     }
     if (!isSecret && Arrays.equals(value.text().getBytes(UTF_8), bytes)) {
       texts.put(key.text(), new YamlMap.Entry(key, value));
@@ -155,13 +158,13 @@ final class KustomizeGenerator {
         for (String field : List.of("labels", "annotations")) {
           node = set(
               node,
-              YamlEdits.joined(node.at("metadata", field), options.at(field)),
+              YamlEdits.mergeMaps(node.at("metadata", field), options.at(field)),
               "metadata",
               field);
         }
       }
     }
-    absorb(new K8sObject(node), isHashed);
+    addOrMerge(new K8sObject(node), isHashed);
   }
 
   private YamlMap set(YamlMap map, YamlNode value, String... path) {
@@ -171,7 +174,7 @@ final class KustomizeGenerator {
   /**
    * Adds or merges the object. Its name is hashed only if none of its generators disables hashing.
    */
-  private void absorb(K8sObject object, boolean isHashed) {
+  private void addOrMerge(K8sObject object, boolean isHashed) {
     String behavior = entry.textAt("behavior");
     boolean isNew = !behavior.equals("merge") && !behavior.equals("replace");
     List<String> id = BuiltResource.id(object);
@@ -198,14 +201,14 @@ final class KustomizeGenerator {
       YamlMap old = resource.object().node();
       YamlMap node = old.with(object.node().byName());
       for (String field : isMerged ? DATA : List.<String>of()) {
-        node = set(node, YamlEdits.joined(old.at(field), node.at(field)), field);
+        node = set(node, YamlEdits.mergeMaps(old.at(field), node.at(field)), field);
       }
       YamlMap metadata = (YamlMap) object.node().at("metadata");
       for (String field : List.of("name", "namespace", "labels", "annotations")) {
         YamlNode own = metadata.at(field) instanceof YamlMap map ? map : null;
         YamlNode value = own == null
             ? old.at("metadata", field)
-            : YamlEdits.joined(old.at("metadata", field), own);
+            : YamlEdits.mergeMaps(old.at("metadata", field), own);
         metadata = set(metadata.without(field), value, field);
       }
       resource.replaceWith(set(node, metadata, "metadata"));
@@ -216,7 +219,7 @@ final class KustomizeGenerator {
    * Appends Kustomize's content hash to the name. The hash is computed over Go's JSON encoding, and
    * some hex digits are substituted to avoid vowels.
    */
-  static void hash(BuiltResource resource) {
+  static void appendHashSuffix(BuiltResource resource) {
     K8sObject object = resource.object();
     Map<String, Object> content =
         new TreeMap<>(Map.of("kind", object.kind(), "name", "", "data", ""));
@@ -225,21 +228,24 @@ final class KustomizeGenerator {
       object.node().get(field).ifPresent(value -> content.put(field, YamlTrees.of(value)));
     }
     char[] hash = HexFormat.of()
-        .formatHex(Checksum.of(json(content).getBytes(UTF_8)), 0, 5)
+        .formatHex(Checksum.of(toGoJson(content).getBytes(UTF_8)), 0, 5)
         .toCharArray();
     for (int i = 0; i < hash.length; i++) {
       int at = "013ae".indexOf(hash[i]);
       hash[i] = at < 0 ? hash[i] : "ghkmt".charAt(at);
     }
     resource.rememberIdentity();
-    resource.replaceWith(YamlEdits.change(
-        object.node(), YamlEdits.text(old -> old + "-" + new String(hash)), "metadata", "name"));
+    resource.replaceWith(YamlEdits.editAtPath(
+        object.node(),
+        YamlEdits.textEdit(old -> old + "-" + new String(hash)),
+        "metadata",
+        "name"));
   }
 
-  private static String json(Object value) {
+  private static String toGoJson(Object value) {
     if (value instanceof Map<?, ?> map) {
       return map.entrySet().stream()
-          .map(pair -> json(pair.getKey()) + ":" + json(pair.getValue()))
+          .map(pair -> toGoJson(pair.getKey()) + ":" + toGoJson(pair.getValue()))
           .collect(Collectors.joining(",", "{", "}"));
     }
     if (!(value instanceof String text)) {

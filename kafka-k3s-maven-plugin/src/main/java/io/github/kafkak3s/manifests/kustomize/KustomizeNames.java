@@ -39,10 +39,11 @@ final class KustomizeNames {
       FieldSpecs specs = new FieldSpecs(kind.itemsAt("fieldSpecs"));
       for (BuiltResource referrer : layer.resources) {
         UnaryOperator<YamlNode> edit = reference -> updatedReference(referrer, kind, reference);
-        specs.change(
+        specs.editMatchingFields(
             referrer,
             null,
-            value -> value instanceof YamlList ? YamlEdits.each(value, edit) : edit.apply(value));
+            value ->
+                value instanceof YamlList ? YamlEdits.editEach(value, edit) : edit.apply(value));
       }
     }
   }
@@ -54,12 +55,12 @@ final class KustomizeNames {
   private YamlNode updatedReference(BuiltResource referrer, YamlNode kind, YamlNode reference) {
     String name = reference instanceof YamlMap ? reference.textAt("name") : reference.textAt();
     Set<BuiltResource> named = byEarlierName.getOrDefault(name, Set.of());
-    if (!layer.notes.spend(named.size())) {
-      layer.spend(referrer.object().node(), 1);
+    if (!layer.notes.spendBudget(named.size())) {
+      layer.spendBudgetPerObject(referrer.object().node(), 1);
       return reference;
     }
     List<BuiltResource> found = named.stream()
-        .filter(each -> each.matchesAnyIdentity(old -> FieldSpecs.isFor(kind, old)))
+        .filter(each -> each.matchesAnyIdentity(old -> FieldSpecs.appliesTo(kind, old)))
         .filter(each -> mayReferTo(referrer.object(), reference, each))
         .toList();
     for (boolean isExact : List.of(false, true)) {
@@ -79,13 +80,13 @@ final class KustomizeNames {
           "several objects of the kustomization were named %s %s".formatted(object.kind(), name),
           "give them different names in their files");
     }
-    UnaryOperator<YamlNode> renamed = YamlEdits.text(old -> object.name());
+    UnaryOperator<YamlNode> renamed = YamlEdits.textEdit(old -> object.name());
     if (reference instanceof YamlMap map && !object.namespace().equals(map.textAt("namespace"))) {
       YamlScalar key = map.byName().get("name").key();
       YamlNode namespace = object.namespace().isEmpty() ? null : key.with(object.namespace());
-      return YamlEdits.change(YamlEdits.set(map, key, namespace, "namespace"), renamed, "name");
+      return YamlEdits.editAtPath(YamlEdits.set(map, key, namespace, "namespace"), renamed, "name");
     }
-    return renamed.apply(YamlEdits.change(reference, renamed, "name"));
+    return renamed.apply(YamlEdits.editAtPath(reference, renamed, "name"));
   }
 
   /**
@@ -94,13 +95,13 @@ final class KustomizeNames {
    */
   private static boolean mayReferTo(K8sObject referrer, YamlNode reference, BuiltResource target) {
     K8sObject object = target.object();
-    String own = BuiltResource.namespace(referrer);
-    String other = BuiltResource.namespace(object);
+    String own = BuiltResource.effectiveNamespace(referrer);
+    String other = BuiltResource.effectiveNamespace(object);
     String wanted = reference.textAt("namespace");
     if (!wanted.isEmpty()
         && !other.isEmpty()
         && !wanted.equals(other)
-        && !wanted.equals(BuiltResource.namespace(target.before.get(0)))) {
+        && !wanted.equals(BuiltResource.effectiveNamespace(target.before.get(0)))) {
       return false;
     }
     if (reference == referrer.node().at("roleRef", "name")

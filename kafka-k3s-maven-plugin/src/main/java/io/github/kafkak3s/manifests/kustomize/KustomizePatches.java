@@ -41,7 +41,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       layer.notes.reject(entry, "a target of patchesJson6902 has no name", help);
       return;
     }
-    if (!layer.spend(entry, 4)) {
+    if (!layer.spendBudgetPerObject(entry, 4)) {
       return;
     }
     boolean isInline = path == null && (text != entry || KustomizeFiles.isInline(text));
@@ -72,7 +72,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
       } else if (part instanceof YamlList operations
           && hasTarget
           && !operations.items().isEmpty()) {
-        selected(entry).forEach(resource -> patch(resource, operations, entry));
+        findPatchTargets(entry).forEach(resource -> applyJsonPatch(resource, operations, entry));
       } else if (part instanceof YamlList) {
         layer.notes.reject(
             entry, "the JSON patch has no target or no operation", "add what is missing");
@@ -83,7 +83,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         layer.notes.reject(part, "the patch has no kind or no metadata.name", NAME_IT);
       } else {
         K8sObject patch = new K8sObject((YamlMap) part);
-        (hasTarget ? selected(entry) : named(patch)).forEach(each -> merge(each, patch, entry));
+        (hasTarget ? findPatchTargets(entry) : findObjectsNamedByPatch(patch))
+            .forEach(each -> merge(each, patch, entry));
       }
     }
   }
@@ -101,7 +102,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     return entry.pointer().startsWith("/patchesJ");
   }
 
-  private List<BuiltResource> named(K8sObject patch) {
+  private List<BuiltResource> findObjectsNamedByPatch(K8sObject patch) {
     List<String> id = BuiltResource.id(patch);
     List<BuiltResource> found = layer.find(object -> BuiltResource.id(object).equals(id));
     String namespace = patch.namespace();
@@ -118,14 +119,14 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     return found;
   }
 
-  private List<BuiltResource> selected(YamlNode entry) {
+  private List<BuiltResource> findPatchTargets(YamlNode entry) {
     KustomizeTarget target = new KustomizeTarget(entry.at("target"));
     if (entry.textAt("target", "name").startsWith("*")) {
       layer.notes.reject(
           entry, "the target's name is not a valid regular expression", "write .* for *");
     }
     List<BuiltResource> selected =
-        layer.resources.stream().filter(target::isPatched).toList();
+        layer.resources.stream().filter(target::matchesPatchTarget).toList();
     if (selected.isEmpty() && !isShared) {
       layer.reportNoMatch(
           Effect.IGNORED,
@@ -136,7 +137,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     return selected;
   }
 
-  private void patch(BuiltResource resource, YamlList operations, YamlNode entry) {
+  private void applyJsonPatch(BuiltResource resource, YamlList operations, YamlNode entry) {
     if (!isJson6902(entry)) {
       resource.rememberIdentity();
     }
@@ -158,11 +159,11 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         // A copy or move operation can duplicate any part of the object, so subtract the size of
         // the whole object from the work budget.
         YamlNode touched = operation.at("from") == null ? operation : result;
-        if (!layer.notes.spend(touched.scalarsAt().size())) {
+        if (!layer.notes.spendBudget(touched.scalarsAt().size())) {
           layer.notes.markUnresolved(List.of(resource), operations, "so many patches");
           return;
         }
-        result = JsonPatch.apply(result, strict(operation, result));
+        result = JsonPatch.apply(result, toStrictOperation(operation, result));
       } catch (JsonPatch.Failure e) {
         if (resource.gap == null && !resource.isUnknown) {
           // If a JSON patch "test" operation fails, omit the reason from the message, because the
@@ -192,7 +193,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
    * ignores text before the first slash, treats a missing value as null and {@code yes} as true,
    * and counts negative indexes from the end.
    */
-  private static YamlNode strict(YamlNode operation, YamlNode object) {
+  private static YamlNode toStrictOperation(YamlNode operation, YamlNode object) {
     String written = operation.textAt("path");
     String path = written.substring(Math.max(written.indexOf('/'), 0));
     int last = path.lastIndexOf('/') + 1;
@@ -207,11 +208,12 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         : path.substring(last);
     YamlNode whole = operation instanceof YamlMap map && map.at("value") == null
         ? map.with(map.emptyText().with("value"), map.emptyText().plain(""))
-        : YamlEdits.eachLegacyBoolean(
+        : YamlEdits.editLegacyBooleans(
             operation, word -> word.emptyText().plain("" + word.textAt().matches("(?i)y|yes|on")));
-    return YamlEdits.change(
-        YamlEdits.change(whole, YamlEdits.text(old -> path.substring(0, last) + end), "path"),
-        YamlEdits.text(op -> op.equals("replace") && parent instanceof YamlMap ? "add" : op),
+    return YamlEdits.editAtPath(
+        YamlEdits.editAtPath(
+            whole, YamlEdits.textEdit(old -> path.substring(0, last) + end), "path"),
+        YamlEdits.textEdit(op -> op.equals("replace") && parent instanceof YamlMap ? "add" : op),
         "op");
   }
 
@@ -220,7 +222,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
    * them.
    */
   private void merge(BuiltResource resource, K8sObject patch, YamlNode entry) {
-    if (!layer.notes.spend(patch.node().scalarsAt().size())) {
+    if (!layer.notes.spendBudget(patch.node().scalarsAt().size())) {
       layer.notes.markUnresolved(List.of(resource), entry, "so many patches");
       return;
     }
@@ -234,22 +236,23 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     if (entry.at("options") != null) {
       resource.rememberIdentity();
     }
-    merged = kept(merged, old.node(), "apiVersion");
+    merged = withOriginalKey(merged, old.node(), "apiVersion");
     if (!entry.textAt("options", "allowKindChange").equals("true")) {
-      merged = kept(merged, old.node(), "kind");
+      merged = withOriginalKey(merged, old.node(), "kind");
     }
     boolean isRenamed = entry.textAt("options", "allowNameChange").equals("true");
     YamlNode named = old.node().at("metadata");
-    resource.replaceWith(YamlEdits.change(
+    resource.replaceWith(YamlEdits.editAtPath(
         merged,
-        metadata -> kept(isRenamed ? metadata : kept(metadata, named, "name"), named, "namespace"),
+        metadata -> withOriginalKey(
+            isRenamed ? metadata : withOriginalKey(metadata, named, "name"), named, "namespace"),
         "metadata"));
   }
 
   /**
    * Restores one key of {@code map} from {@code old}, or removes the key if {@code old} lacks it.
    */
-  private static YamlMap kept(YamlNode map, YamlNode old, String key) {
+  private static YamlMap withOriginalKey(YamlNode map, YamlNode old, String key) {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(((YamlMap) map).byName());
     entries.compute(
         key, (name, now) -> old instanceof YamlMap was ? was.byName().get(name) : null);

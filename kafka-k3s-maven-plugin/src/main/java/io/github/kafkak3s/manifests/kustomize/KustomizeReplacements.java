@@ -37,25 +37,25 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
      * Returns {@code node} with the values at the path edited. A null node represents an absent
      * field.
      */
-    YamlNode along(YamlNode node, List<String> path) {
+    YamlNode editAtPath(YamlNode node, List<String> path) {
       if (path.isEmpty()) {
         return edit.apply(node);
       }
       String step = path.get(0);
       List<String> rest = path.subList(1, path.size());
       if (node instanceof YamlList || node == null && step.matches("\\d+|.*=.*")) {
-        return inList(node == null ? made.emptyList() : (YamlList) node, step, rest);
+        return editListItems(node == null ? made.emptyList() : (YamlList) node, step, rest);
       }
       if (!((node == null ? made.emptyMap() : node) instanceof YamlMap map)) {
         return node;
       }
       YamlMap.Entry old = map.byName().get(step);
       return old == null
-          ? made == null ? map : map.with(made.with(step), along(null, rest))
-          : map.with(old.key(), along(old.value(), rest));
+          ? made == null ? map : map.with(made.with(step), editAtPath(null, rest))
+          : map.with(old.key(), editAtPath(old.value(), rest));
     }
 
-    private YamlNode inList(YamlList list, String step, List<String> rest) {
+    private YamlNode editListItems(YamlList list, String step, List<String> rest) {
       String[] pair = step.split("=", 2);
       List<YamlNode> items = new ArrayList<>(list.items());
       boolean isFound = false;
@@ -66,22 +66,22 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
             : isExact
                 ? text.equals(pair[1])
                 : KustomizeTarget.matches(".*(?:" + pair[1] + ").*", text)) {
-          items.set(i, along(items.get(i), rest));
+          items.set(i, editAtPath(items.get(i), rest));
           isFound = true;
         }
       }
       if (!isFound && made != null && pair.length > 1) {
         YamlScalar value = made.with(pair[1]);
-        items.add(along(
+        items.add(editAtPath(
             pair[0].isEmpty() ? value : made.emptyMap().with(made.with(pair[0]), value), rest));
       } else if (made != null && step.equals(Integer.toString(items.size()))) {
-        items.add(along(null, rest));
+        items.add(editAtPath(null, rest));
       }
       return list.with(items);
     }
   }
 
-  private static List<String> steps(String path) {
+  private static List<String> splitFieldPath(String path) {
     return STEP.matcher(path.isEmpty() ? "metadata.name" : path)
         .results()
         .map(step -> step.group().replaceAll("^\\[(.*)]$", "$1").replace("\\.", "."))
@@ -94,19 +94,21 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       Layer layer, BuiltResource source, YamlNode entry, String path) {
     List<YamlNode> found = new ArrayList<>();
     new Walk(null, true, value -> found.add(value) ? value : null)
-        .along(source.object().node(), steps(path));
+        .editAtPath(source.object().node(), splitFieldPath(path));
     found.removeIf(YamlEdits::isNull);
     if (found.isEmpty()) {
-      lacksField(layer, source, entry, path);
+      reportMissingField(layer, source, entry, path);
     }
     return found.stream().findFirst();
   }
 
-  private static void lacksField(Layer layer, BuiltResource resource, YamlNode where, String path) {
+  private static void reportMissingField(
+      Layer layer, BuiltResource resource, YamlNode where, String path) {
     if (!resource.isUnknown && resource.gap == null) {
       layer.notes.reject(
           where,
-          "%s has no field %s".formatted(resource.object().displayName(), Texts.shown(path)),
+          "%s has no field %s"
+              .formatted(resource.object().displayName(), Texts.shortenForDisplay(path)),
           path.matches(".*\\w\\[.*")
               ? "name an item as containers.0 or containers.[name=kafka]"
               : "correct the path");
@@ -114,9 +116,9 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   }
 
   /** Returns the source object, and reports an error unless exactly one object matches. */
-  private Optional<BuiltResource> source(YamlNode source) {
+  private Optional<BuiltResource> findSourceObject(YamlNode source) {
     KustomizeTarget target = new KustomizeTarget(source);
-    List<BuiltResource> found = layer.find(target::isNamed);
+    List<BuiltResource> found = layer.find(target::matchesIdentity);
     if (found.size() != 1) {
       layer.reportNoMatch(
           Effect.REJECTED,
@@ -149,16 +151,17 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
     Optional<YamlNode> value = source == null
         ? Optional.of(entry.at("sourceValue"))
-        : source(source)
+        : findSourceObject(source)
             .flatMap(found -> read(layer, found, source, source.textAt("fieldPath")))
-            .flatMap(whole -> part(whole, source));
+            .flatMap(whole -> extractDelimitedPart(whole, source));
     for (YamlNode target : entry.itemsAt("targets")) {
       if (!(target.at("select") instanceof YamlMap select)) {
         layer.notes.reject(target, "the target has no select", "add select:");
         continue;
       }
-      List<BuiltResource> selected =
-          layer.spend(target, 4) ? selected(select, target.itemsAt("reject")) : List.of();
+      List<BuiltResource> selected = layer.spendBudgetPerObject(target, 4)
+          ? findTargets(select, target.itemsAt("reject"))
+          : List.of();
       List<YamlNode> paths = target.itemsAt("fieldPaths");
       if (value.isEmpty()) {
         layer.notes.markUnresolved(selected, entry, "the value of a replacement");
@@ -171,42 +174,45 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
   }
 
-  private List<BuiltResource> selected(YamlMap select, List<YamlNode> rejects) {
+  private List<BuiltResource> findTargets(YamlMap select, List<YamlNode> rejects) {
     KustomizeTarget target = new KustomizeTarget(select);
-    List<BuiltResource> selected = new ArrayList<>(layer.find(target::isNamed));
-    selected.removeIf(resource -> !target.isLabelled(resource.object()));
+    List<BuiltResource> selected = new ArrayList<>(layer.find(target::matchesIdentity));
+    selected.removeIf(resource -> !target.matchesSelectors(resource.object()));
     for (YamlNode each : rejects) {
       if (each instanceof YamlMap map) {
         KustomizeTarget reject = new KustomizeTarget(map);
         int ofId =
             map.without("labelSelector").without("annotationSelector").entries().size();
-        selected.removeIf(resource -> ofId > 0 && resource.matchesAnyIdentity(reject::isNamed)
-            || ofId < map.entries().size() && reject.isLabelled(resource.object()));
+        selected.removeIf(
+            resource -> ofId > 0 && resource.matchesAnyIdentity(reject::matchesIdentity)
+                || ofId < map.entries().size() && reject.matchesSelectors(resource.object()));
       }
     }
     return selected;
   }
 
-  private static List<String> parts(YamlNode value, YamlNode entry) {
+  private static List<String> splitAtDelimiter(YamlNode value, YamlNode entry) {
     String delimiter = Pattern.quote(entry.textAt("options", "delimiter"));
     return new ArrayList<>(List.of(value.textAt().split(delimiter, -1)));
   }
 
-  private static int index(YamlNode entry) {
+  private static int delimiterIndex(YamlNode entry) {
     String index = entry.textAt("options", "index");
     return index.isEmpty() ? 0 : Integer.parseInt(index);
   }
 
-  private Optional<YamlNode> part(YamlNode value, YamlNode source) {
+  private Optional<YamlNode> extractDelimitedPart(YamlNode value, YamlNode source) {
     if (source.textAt("options", "delimiter").isEmpty()) {
       return Optional.of(value);
     }
-    List<String> parts = parts(value, source);
-    if (index(source) < 0 || index(source) >= parts.size()) {
-      layer.notes.reject(source, "the value has no part " + index(source), "correct the index");
+    List<String> parts = splitAtDelimiter(value, source);
+    if (delimiterIndex(source) < 0 || delimiterIndex(source) >= parts.size()) {
+      layer.notes.reject(
+          source, "the value has no part " + delimiterIndex(source), "correct the index");
       return Optional.empty();
     }
-    return Optional.of(YamlEdits.text(whole -> parts.get(index(source))).apply(value));
+    return Optional.of(
+        YamlEdits.textEdit(whole -> parts.get(delimiterIndex(source))).apply(value));
   }
 
   /**
@@ -214,7 +220,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    * an unquoted YAML scalar.
    */
   private void write(BuiltResource resource, YamlScalar path, YamlNode value, YamlNode target) {
-    if (!layer.spend(target, 0)) {
+    if (!layer.spendBudgetPerObject(target, 0)) {
       return;
     }
     List<YamlNode> found = new ArrayList<>();
@@ -226,8 +232,8 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       String text = value.textAt();
       String delimiter = target.textAt("options", "delimiter");
       if (!delimiter.isEmpty()) {
-        List<String> parts = parts(old == null ? path.with("") : old, target);
-        int at = index(target);
+        List<String> parts = splitAtDelimiter(old == null ? path.with("") : old, target);
+        int at = delimiterIndex(target);
         if (at >= 0 && at < parts.size()) {
           parts.remove(at);
         }
@@ -235,32 +241,32 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
         text = String.join(delimiter, parts);
       }
       boolean isText = old instanceof YamlScalar scalar && YamlTrees.of(scalar) instanceof String;
-      if (old instanceof YamlScalar scalar && !isText && !fits(scalar, path, text)) {
+      if (old instanceof YamlScalar scalar && !isText && !keepsFieldType(scalar, path, text)) {
         layer.notes.reject(
             path,
-            "the replacement changes the type of " + Texts.shown(path.text()),
+            "the replacement changes the type of " + Texts.shortenForDisplay(path.text()),
             "give the field a placeholder in quotes, or correct the source");
       }
       return isText ? path.with(text) : path.plain(text);
     };
     boolean isCreated = target.textAt("options", "create").equals("true");
     YamlNode changed = new Walk(isCreated ? path : null, false, edit)
-        .along(resource.object().node(), steps(path.text()));
+        .editAtPath(resource.object().node(), splitFieldPath(path.text()));
     if (found.isEmpty()) {
-      lacksField(layer, resource, path, path.text());
+      reportMissingField(layer, resource, path, path.text());
       return;
     }
     try {
       // Copying an object into itself doubles its size each time, so subtract the size of the
       // result from the work budget.
       int size = value instanceof YamlScalar ? value.textAt().length() : JsonPatch.size(changed);
-      if (layer.notes.spend(found.size() * (size / 10L + 1))) {
+      if (layer.notes.spendBudget(found.size() * (size / 10L + 1))) {
         resource.replaceWith(changed);
       } else {
-        layer.spend(target, 1);
+        layer.spendBudgetPerObject(target, 1);
       }
     } catch (JsonPatch.Failure e) {
-      layer.spend(target, Integer.MAX_VALUE);
+      layer.spendBudgetPerObject(target, Integer.MAX_VALUE);
     }
   }
 
@@ -268,7 +274,7 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
    * Returns whether the text keeps the type of a null, boolean or number field. Annotations accept
    * any text.
    */
-  private static boolean fits(YamlScalar old, YamlScalar path, String text) {
+  private static boolean keepsFieldType(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")
         || old.isNull() == old.plain(text).isNull()
             && ScalarTypes.implicitType(old).equals(ScalarTypes.implicitType(old.plain(text)));
@@ -276,14 +282,14 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
 
   /** Registers an entry of {@code vars}. Its value is read at the end of the build. */
   void declare(YamlNode entry) {
-    source(entry.at("objref") == null ? entry : entry.at("objref"))
+    findSourceObject(entry.at("objref") == null ? entry : entry.at("objref"))
         .ifPresentOrElse(
             source -> layer.addVar(entry, source),
             () -> layer.notes.markUnresolved(layer.resources, entry, "the value of a variable"));
   }
 
   /** Replaces {@code $(NAME)} with the values of {@code vars}, and {@code $$} with {@code $}. */
-  static void expand(Layer layer) {
+  static void expandVars(Layer layer) {
     Map<String, YamlNode> values = new HashMap<>();
     layer.vars.forEach((entry, source) -> read(
             layer, source, entry, entry.textAt("fieldref", "fieldPath").strip().replace("[", ".["))
@@ -298,15 +304,17 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
           && value.isPlain()) {
         return ((YamlScalar) old).plain(value.text());
       }
-      return YamlEdits.text(text -> uses.replaceAll(use -> {
+      return YamlEdits.textEdit(text -> uses.replaceAll(use -> {
             YamlNode value = values.get(use.group(1));
-            boolean isKnown = value != null && layer.notes.spend(value.textAt().length());
+            boolean isKnown =
+                value != null && layer.notes.spendBudget(value.textAt().length());
             return Matcher.quoteReplacement(
                 isKnown ? value.textAt() : use.group(1) == null ? "$" : use.group());
           }))
           .apply(old);
     };
     FieldSpecs specs = FieldSpecs.of(layer, "varReference");
-    layer.resources.forEach(each -> specs.change(each, null, value -> YamlEdits.each(value, edit)));
+    layer.resources.forEach(
+        each -> specs.editMatchingFields(each, null, value -> YamlEdits.editEach(value, edit)));
   }
 }

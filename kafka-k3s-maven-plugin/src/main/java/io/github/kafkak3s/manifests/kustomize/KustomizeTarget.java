@@ -45,49 +45,50 @@ record KustomizeTarget(YamlNode target) {
         || pattern.contains("){")) {
       throw new IllegalArgumentException("too complex");
     }
-    return pattern.isEmpty() || Pattern.matches(pattern, CountedText.limited(text, MAX_STEPS));
+    return pattern.isEmpty()
+        || Pattern.matches(pattern, CountedText.withReadLimit(text, MAX_STEPS));
   }
 
   /**
    * Returns whether a patch targets the object. Patterns match its original or its current name.
    */
-  boolean isPatched(BuiltResource resource) {
+  boolean matchesPatchTarget(BuiltResource resource) {
     K8sObject now = resource.object();
     K8sObject first = resource.before.isEmpty() ? now : resource.before.get(0);
-    return has("kind", now.kind())
-        && has("group", now.group())
-        && has("version", BuiltResource.version(now))
-        && (has("name", now.name()) || has("name", first.name()))
-        && (has("namespace", BuiltResource.namespace(now))
-            || has("namespace", BuiltResource.namespace(first)))
-        && isLabelled(now);
+    return fieldMatches("kind", now.kind())
+        && fieldMatches("group", now.group())
+        && fieldMatches("version", BuiltResource.version(now))
+        && (fieldMatches("name", now.name()) || fieldMatches("name", first.name()))
+        && (fieldMatches("namespace", BuiltResource.effectiveNamespace(now))
+            || fieldMatches("namespace", BuiltResource.effectiveNamespace(first)))
+        && matchesSelectors(now);
   }
 
-  private boolean has(String field, String text) {
+  private boolean fieldMatches(String field, String text) {
     return matches(target.textAt(field), text);
   }
 
   /**
    * Returns whether an object matches the kind, name and namespace. Omitted fields match anything.
    */
-  boolean isNamed(K8sObject object) {
+  boolean matchesIdentity(K8sObject object) {
     String namespace = target.textAt("namespace");
     // If the selector is the objref field of a Kustomize variable, the apiVersion of the object
     // must match too.
     boolean isOfVariable = target.pointer().endsWith("/objref") && target.at("version") == null;
-    return FieldSpecs.isFor(target, object)
+    return FieldSpecs.appliesTo(target, object)
         && (!isOfVariable || target.textAt("apiVersion").equals(object.node().textAt("apiVersion")))
         && List.of("", object.name()).contains(target.textAt("name"))
-        && List.of("", BuiltResource.namespace(object)).contains(namespace);
+        && List.of("", BuiltResource.effectiveNamespace(object)).contains(namespace);
   }
 
-  boolean isLabelled(K8sObject object) {
+  boolean matchesSelectors(K8sObject object) {
     return selects(target.textAt("labelSelector"), object.labels())
         && selects(target.textAt("annotationSelector"), object.annotations());
   }
 
   private static boolean selects(String selector, Map<String, String> given) {
-    CharSequence text = CountedText.limited(selector, MAX_STEPS);
+    CharSequence text = CountedText.withReadLimit(selector, MAX_STEPS);
     for (String part : selector.isBlank() ? new String[0] : COMMA.split(text)) {
       Matcher requirement = REQUIREMENT.matcher(part.strip());
       if (!requirement.matches()) {
@@ -111,7 +112,7 @@ record KustomizeTarget(YamlNode target) {
   public String toString() {
     return FIELDS.stream()
         .filter(field -> !target.textAt(field).isEmpty())
-        .map(field -> field + " " + Texts.shown(target.textAt(field)))
+        .map(field -> field + " " + Texts.shortenForDisplay(target.textAt(field)))
         .collect(Collectors.joining(", "));
   }
 }

@@ -71,8 +71,8 @@ final class Layer {
    * Subtracts the given cost from the work budget once for each object in this layer. If the budget
    * is exhausted, marks all objects as unresolved and returns false.
    */
-  boolean spend(YamlNode entry, long each) {
-    boolean isLeft = notes.spend(each * resources.size());
+  boolean spendBudgetPerObject(YamlNode entry, long each) {
+    boolean isLeft = notes.spendBudget(each * resources.size());
     if (!isLeft && resources.stream().anyMatch(resource -> resource.gap == null)) {
       notes.markUnresolved(resources, entry, "so many changes");
     }

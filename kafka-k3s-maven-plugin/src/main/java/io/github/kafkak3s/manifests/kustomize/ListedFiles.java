@@ -29,15 +29,15 @@ public record ListedFiles(
   List<YamlNode> documents(Layer layer, String directory, YamlNode entry, boolean isInline) {
     YamlScalar text = (YamlScalar) entry;
     if (isInline) {
-      return parsed(layer, text);
+      return parseInline(layer, text);
     }
     return find(layer, directory, text, false).map(documents::get).orElse(List.of());
   }
 
   /** Parses inline YAML, padded so that source locations point into the kustomization. */
-  private static List<YamlNode> parsed(Layer layer, YamlScalar scalar) {
+  private static List<YamlNode> parseInline(Layer layer, YamlScalar scalar) {
     int line = scalar.placeOfLine(1).line();
-    if (line > LAST_INLINE_LINE || !layer.notes.spend(line / 10)) {
+    if (line > LAST_INLINE_LINE || !layer.notes.spendBudget(line / 10)) {
       layer.notes.markUnresolved(layer.resources, scalar, "so many inline patches");
       return List.of();
     }
@@ -62,7 +62,7 @@ public record ListedFiles(
   }
 
   String text(String directory, YamlNode path) {
-    return texts.getOrDefault(FileNames.resolved(directory, path.textAt()), "");
+    return texts.getOrDefault(FileNames.resolve(directory, path.textAt()), "");
   }
 
   /** Returns the content of a file that {@code find} has located. */
@@ -78,11 +78,11 @@ public record ListedFiles(
    * @param isPrivate whether files of this type are usually not checked into Git
    */
   Optional<String> find(Layer layer, String directory, YamlScalar path, boolean isPrivate) {
-    String name = FileNames.resolved(directory, path.text());
-    String lists = "the kustomization lists " + Texts.shown(path.text()) + ", which ";
+    String name = FileNames.resolve(directory, path.text());
+    String lists = "the kustomization lists " + Texts.shortenForDisplay(path.text()) + ", which ";
     boolean isThere = texts.containsKey(name) || data.containsKey(name);
     if (KustomizeFiles.isRemote(path.text())) {
-      layer.notes.markUnresolved(List.of(), path, remote(path));
+      layer.notes.markUnresolved(List.of(), path, describeUnavailablePath(path));
     } else if (!FileNames.isBelow(directory, name)) {
       layer.notes.reject(
           path,
@@ -100,7 +100,7 @@ public record ListedFiles(
     return Optional.of(name).filter(each -> isThere);
   }
 
-  static String remote(YamlScalar path) {
+  static String describeUnavailablePath(YamlScalar path) {
     // Remove the credentials from the URL, because they may contain an access token.
     return path.text().replaceFirst("//[^/@]*+@", "//") + ", which is not among these files";
   }

@@ -43,28 +43,29 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
 
   /** Returns the patched object, or null if the patch deletes it. */
   YamlMap apply(YamlMap patch) {
-    return (YamlMap) merge("", distinct("", resource.object().node()), patch);
+    return (YamlMap) merge("", removeDuplicateItems("", resource.object().node()), patch);
   }
 
   /**
    * Keeps only the last of any list items with the same merge key, even in lists that the patch
    * does not touch.
    */
-  private YamlNode distinct(String field, YamlNode node) {
+  private YamlNode removeDuplicateItems(String field, YamlNode node) {
     if (node instanceof YamlMap map) {
       YamlMap changed = map;
       for (YamlMap.Entry entry : map.entries()) {
-        changed = changed.with(entry.key(), distinct(entry.name(), entry.value()));
+        changed = changed.with(entry.key(), removeDuplicateItems(entry.name(), entry.value()));
       }
       return changed;
     }
-    String key = node instanceof YamlList ? key(field) : "";
+    String key = node instanceof YamlList ? mergeKeyOf(field) : "";
     if (key.isEmpty() || !haveKeys(field, key, node.itemsAt())) {
       return node;
     }
     Map<String, YamlNode> items = new LinkedHashMap<>();
     node.itemsAt()
-        .forEach(item -> items.put(id(item, key) + secondaryKey(item), distinct("", item)));
+        .forEach(item -> items.put(
+            mergeKeyValue(item, key) + secondaryKey(item), removeDuplicateItems("", item)));
     return ((YamlList) node).with(List.copyOf(items.values()));
   }
 
@@ -74,7 +75,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
    */
   private boolean haveKeys(String field, String key, List<YamlNode> items) {
     List<YamlNode> without =
-        items.stream().filter(item -> id(item, key).isEmpty()).toList();
+        items.stream().filter(item -> mergeKeyValue(item, key).isEmpty()).toList();
     for (YamlNode item : without) {
       notes.markUnresolved(
           List.of(resource), item, "a merge of " + field + " with an item without " + key);
@@ -82,7 +83,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return without.isEmpty();
   }
 
-  private static String id(YamlNode item, String key) {
+  private static String mergeKeyValue(YamlNode item, String key) {
     return key.equals(ITSELF) ? item.textAt() : item.textAt(key);
   }
 
@@ -93,8 +94,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
 
   private YamlNode merge(String field, YamlNode base, YamlNode patch) {
     if (!YamlEdits.isNull(base) && base.getClass() != patch.getClass()) {
-      String what =
-          "%s of the patch must be %s, as in the object".formatted(Texts.shown(field), base.kind());
+      String what = "%s of the patch must be %s, as in the object"
+          .formatted(Texts.shortenForDisplay(field), base.kind());
       if (resource.gap == null) {
         notes.reject(patch, what, "write it as " + base.kind());
       }
@@ -106,7 +107,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     if (patch instanceof YamlMap map) {
       return merge(base instanceof YamlMap old && !isReplacing(map) ? old : null, map);
     }
-    if (patch instanceof YamlList list && !key(field).isEmpty()) {
+    if (patch instanceof YamlList list && !mergeKeyOf(field).isEmpty()) {
       List<YamlNode> items = new ArrayList<>(list.items());
       // A list item that contains only "$patch: replace" means that the patch replaces the whole
       // list.
@@ -114,10 +115,10 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
           item -> item instanceof YamlMap map && map.entries().size() == 1 && isReplacing(map));
       List<YamlNode> old =
           base instanceof YamlList there && !isReplaced ? there.items() : List.of();
-      if (!haveKeys(field, key(field), items) && !old.isEmpty()) {
+      if (!haveKeys(field, mergeKeyOf(field), items) && !old.isEmpty()) {
         return base;
       }
-      return (old.isEmpty() ? list : (YamlList) base).with(merge(key(field), old, items));
+      return (old.isEmpty() ? list : (YamlList) base).with(merge(mergeKeyOf(field), old, items));
     }
     // The new value inherits the old value's quotes: patching "3" with 1 yields a string.
     boolean isQuoted = base instanceof YamlScalar old
@@ -150,7 +151,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
         // source location of the patch.
         boolean isJoined = old != null && value.place().equals(old.value().place());
         entries.put(
-            name, new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).insteadOf(old));
+            name,
+            new YamlMap.Entry(isJoined ? old.key() : entry.key(), value).asReplacementFor(old));
       }
     }
     return (base == null ? patch : base).with(entries);
@@ -164,12 +166,13 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     boolean isInPlace = Stream.concat(base.stream(), patch.stream())
         .anyMatch(item -> !secondaryKey(item).isEmpty());
     Map<String, YamlNode> old = new LinkedHashMap<>();
-    base.forEach(item -> old.put(id(item, key) + secondaryKey(item), item));
+    base.forEach(item -> old.put(mergeKeyValue(item, key) + secondaryKey(item), item));
     Set<String> seconds = new HashSet<>();
-    base.forEach(item -> seconds.add(id(item, key) + "/" + secondaryKey(item).isEmpty()));
+    base.forEach(
+        item -> seconds.add(mergeKeyValue(item, key) + "/" + secondaryKey(item).isEmpty()));
     Map<String, YamlNode> merged = new LinkedHashMap<>();
     for (YamlNode item : patch) {
-      String id = id(item, key) + secondaryKey(item);
+      String id = mergeKeyValue(item, key) + secondaryKey(item);
       boolean isOld = old.containsKey(id);
       if (isOld && item instanceof YamlMap map && isReplacing(map)) {
         notes.add(
@@ -179,10 +182,11 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
             "remove it, and set the fields that must go to null");
         (isInPlace ? old : merged).put(id, old.get(id));
       } else if (isOld
-          || !seconds.contains(id(item, key) + "/" + !secondaryKey(item).isEmpty())) {
+          || !seconds.contains(
+              mergeKeyValue(item, key) + "/" + !secondaryKey(item).isEmpty())) {
         YamlNode value = merge("", isInPlace ? old.get(id) : old.remove(id), item);
         boolean isOfPatch = value instanceof YamlMap map
-            && map.entries().stream().allMatch(entry -> isIn(entry, (YamlMap) item));
+            && map.entries().stream().allMatch(entry -> comesFromPatch(entry, (YamlMap) item));
         (isOld && isInPlace ? old : merged)
             .put(id, isOfPatch ? ((YamlMap) item).with(((YamlMap) value).byName()) : value);
       }
@@ -191,7 +195,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return merged.values().stream().filter(Objects::nonNull).toList();
   }
 
-  private static boolean isIn(YamlMap.Entry entry, YamlMap patch) {
+  private static boolean comesFromPatch(YamlMap.Entry entry, YamlMap patch) {
     YamlMap.Entry written = patch.byName().get(entry.name());
     return written != null && written.key() == entry.key();
   }
@@ -199,7 +203,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   /**
    * Returns the merge key of a list field, or an empty string if the list is replaced as a whole.
    */
-  private String key(String field) {
+  private String mergeKeyOf(String field) {
     K8sObject object = resource.object();
     if (!ApiGroups.isBuiltIn(object.group())
         || object.node().textAt("apiVersion").startsWith("apps/v1beta")

@@ -26,18 +26,19 @@ final class YamlEdits {
   /**
    * Applies an edit to the value at a path. Returns the node unchanged if the path does not exist.
    */
-  static YamlNode change(YamlNode node, UnaryOperator<YamlNode> edit, String... path) {
+  static YamlNode editAtPath(YamlNode node, UnaryOperator<YamlNode> edit, String... path) {
     if (path.length == 0) {
       return edit.apply(node);
     }
     YamlMap.Entry entry = node instanceof YamlMap map ? map.byName().get(path[0]) : null;
     return entry == null
         ? node
-        : ((YamlMap) node).with(entry.key(), change(entry.value(), edit, rest(path)));
+        : ((YamlMap) node)
+            .with(entry.key(), editAtPath(entry.value(), edit, withoutFirstSegment(path)));
   }
 
   /** Applies an edit to each item of a list, to each value of a map, or to a scalar itself. */
-  static YamlNode each(YamlNode node, UnaryOperator<YamlNode> edit) {
+  static YamlNode editEach(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlList list) {
       List<YamlNode> items = list.items().stream().map(edit).toList();
       return items.equals(list.items()) ? list : list.with(items);
@@ -58,18 +59,18 @@ final class YamlEdits {
   /**
    * Applies an edit to every scalar that only YAML 1.1 treats as a boolean, such as {@code yes}.
    */
-  static YamlNode eachLegacyBoolean(YamlNode node, UnaryOperator<YamlNode> edit) {
+  static YamlNode editLegacyBooleans(YamlNode node, UnaryOperator<YamlNode> edit) {
     if (node instanceof YamlScalar word) {
       return word.text().length() < 4
               && ScalarTypes.implicitType(word).equals(Optional.of(ScalarTypes.Type.BOOLEAN))
           ? edit.apply(word)
           : word;
     }
-    return each(node, value -> eachLegacyBoolean(value, edit));
+    return editEach(node, value -> editLegacyBooleans(value, edit));
   }
 
   /** Returns an edit that changes only the text of a scalar. */
-  static UnaryOperator<YamlNode> text(UnaryOperator<String> edit) {
+  static UnaryOperator<YamlNode> textEdit(UnaryOperator<String> edit) {
     return node -> {
       String text = edit.apply(node.textAt());
       return node instanceof YamlScalar old && !text.equals(old.textAt()) ? old.with(text) : node;
@@ -80,12 +81,14 @@ final class YamlEdits {
    * Merges the entries of {@code more} into {@code node}. A value that is not a map counts as
    * empty.
    */
-  static YamlNode joined(YamlNode node, YamlNode more) {
+  static YamlNode mergeMaps(YamlNode node, YamlNode more) {
     if (!(node instanceof YamlMap map) || !(more instanceof YamlMap other)) {
       return node instanceof YamlMap ? node : more;
     }
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(map.byName());
-    other.byName().forEach((name, entry) -> entries.put(name, entry.insteadOf(entries.get(name))));
+    other
+        .byName()
+        .forEach((name, entry) -> entries.put(name, entry.asReplacementFor(entries.get(name))));
     return map.with(entries);
   }
 
@@ -103,11 +106,13 @@ final class YamlEdits {
       return map.with(key.with(path[0]), value);
     }
     return map.at(path[0]) instanceof YamlMap there
-        ? map.with(map.byName().get(path[0]).key(), set(there, key, value, rest(path)))
-        : map.with(key.with(path[0]), set(map.with(Map.of()), key, value, rest(path)));
+        ? map.with(
+            map.byName().get(path[0]).key(), set(there, key, value, withoutFirstSegment(path)))
+        : map.with(
+            key.with(path[0]), set(map.with(Map.of()), key, value, withoutFirstSegment(path)));
   }
 
-  private static String[] rest(String[] path) {
+  private static String[] withoutFirstSegment(String[] path) {
     return Arrays.copyOfRange(path, 1, path.length);
   }
 }

@@ -56,7 +56,7 @@ public final class ClusterReader {
           }
         }
         servers.addAll(node.declared().list(DynamicQuorum.BOOTSTRAP).orElse(List.of()));
-        Optional<NodeOption> zooKeeper = node.declared().explicit("zookeeper.connect");
+        Optional<NodeOption> zooKeeper = node.declared().findExplicit("zookeeper.connect");
         if (zooKeeper.isPresent() && zooKeeper.get().value().isPresent()) {
           servers.add(zooKeeper.get().value().get());
         }
@@ -82,7 +82,7 @@ public final class ClusterReader {
       return !Collections.disjoint(members, other.members);
     }
 
-    boolean isOnly(Role role) {
+    boolean hasOnlyRole(Role role) {
       for (KafkaNode node : nodes) {
         if (!node.roles().equals(Set.of(role)) || node.isZooKeeper()) {
           return false;
@@ -131,7 +131,7 @@ public final class ClusterReader {
     joinGroupsWithoutQuorum(groups);
     List<KafkaCluster> clusters = new ArrayList<>();
     for (Group group : groups) {
-      clusters.add(cluster(group));
+      clusters.add(toCluster(group));
     }
     return List.copyOf(clusters);
   }
@@ -159,9 +159,9 @@ public final class ClusterReader {
     List<Group> brokers = new ArrayList<>();
     List<Group> controllers = new ArrayList<>();
     for (Group group : groups) {
-      if (group.isOnly(Role.BROKER)) {
+      if (group.hasOnlyRole(Role.BROKER)) {
         brokers.add(group);
-      } else if (group.isOnly(Role.CONTROLLER)) {
+      } else if (group.hasOnlyRole(Role.CONTROLLER)) {
         controllers.add(group);
       }
     }
@@ -193,7 +193,7 @@ public final class ClusterReader {
     }
   }
 
-  private static KafkaCluster cluster(Group group) {
+  private static KafkaCluster toCluster(Group group) {
     Optional<Voters> voters = DynamicQuorum.voters(group.nodes());
     for (KafkaNode node : group.nodes()) {
       voters = voters.isPresent() ? voters : node.voters();
@@ -205,7 +205,7 @@ public final class ClusterReader {
    * Parses a node's {@code controller.quorum.voters}. Returns empty if it is absent, unknown or
    * malformed.
    */
-  static Optional<Voters> voters(Options declared) {
+  static Optional<Voters> parseVoters(Options declared) {
     Optional<NodeOption> fact = declared.withImageDefaults("controller.quorum.voters");
     if (fact.isEmpty() || fact.get().value().isEmpty()) {
       return Optional.empty();

@@ -37,7 +37,7 @@ final class ConfigSources {
   }
 
   /** Returns the configuration that Kafka actually receives. */
-  OptionsBuilder effective() {
+  OptionsBuilder collectEffectiveConfig() {
     return collect(false, Optional.empty());
   }
 
@@ -46,9 +46,9 @@ final class ConfigSources {
    * never reach Kafka.
    *
    * @param unreadFile a mounted properties file that appears to be meant for this node but is never
-   * read
+   *     read
    */
-  OptionsBuilder declared(Optional<ConfigFile> unreadFile) {
+  OptionsBuilder collectDeclaredConfig(Optional<ConfigFile> unreadFile) {
     return collect(true, unreadFile);
   }
 
@@ -58,28 +58,29 @@ final class ConfigSources {
         isMeant,
         node.pod().namespace().isEmpty() ? Optional.of(namespace) : Optional.empty());
     if (unreadFile.isPresent() && unreadFile.get().properties().isPresent()) {
-      options.file(unreadFile.get().properties().get(), OptionOrigin.FILE);
+      options.addPropertiesFile(unreadFile.get().properties().get(), OptionOrigin.FILE);
     }
     switch (node.start().by()) {
-      case IMAGE -> byImage(options);
-      case COMMAND -> byCommand(options);
+      case IMAGE -> addEntrypointConfig(options);
+      case COMMAND -> addCommandConfig(options);
       case UNKNOWN -> {
         if (isMeant && !node.image().isKnown()) {
           addGuessedVariables(options);
         }
         options.markIncomplete();
         if (node.main().kind() == ProcessLaunch.Kind.OTHER) {
-          cannotFollow("how this command starts Kafka");
+          recordUnresolved("how this command starts Kafka");
         }
         if (node.main().kind() == ProcessLaunch.Kind.ENTRYPOINT) {
-          cannotFollow("how the image " + node.container().image().repository() + " starts Kafka");
+          recordUnresolved(
+              "how the image " + node.container().image().repository() + " starts Kafka");
         }
       }
     }
     return options;
   }
 
-  private void cannotFollow(String what) {
+  private void recordUnresolved(String what) {
     unresolved.add(new Unresolved(node.main().program().place(), what));
   }
 
@@ -92,54 +93,57 @@ final class ConfigSources {
     boolean hasBoth = node.main().environment().all().stream()
         .anyMatch(variable -> variable.name().startsWith("KAFKA_CFG_"));
     options.environment(variable -> KafkaImage.CONFLUENT
-        .option(variable)
-        .filter(name ->
-            !hasBoth || catalogue.broker(name).isPresent() || name.startsWith("listener.name.")));
+        .propertyForVariable(variable)
+        .filter(name -> !hasBoth
+            || catalogue.findBrokerProperty(name).isPresent()
+            || name.startsWith("listener.name.")));
     if (hasBoth) {
-      options.environment(KafkaImage.BITNAMI::option);
+      options.environment(KafkaImage.BITNAMI::propertyForVariable);
     }
   }
 
   /** Adds the properties file that Kafka reads. Returns false if there is none. */
   private boolean addFile(OptionsBuilder options) {
-    Optional<LocatedText> text = node.readText();
-    Optional<ConfigFile> mounted = node.readFile();
+    Optional<LocatedText> text = node.propertiesFileText();
+    Optional<ConfigFile> mounted = node.propertiesFileInUse();
     if (text.isPresent()) {
       Optional<Properties> known =
           mounted.isPresent() ? mounted.get().properties() : Optional.empty();
       Properties properties = known.isPresent() ? known.get() : Properties.of(text.get());
-      options.file(properties, mounted.isPresent() ? OptionOrigin.FILE : OptionOrigin.SCRIPT);
+      options.addPropertiesFile(
+          properties, mounted.isPresent() ? OptionOrigin.FILE : OptionOrigin.SCRIPT);
       if (properties.isPartial()) {
-        cannotFollow("the whole file " + node.readPath().orElseThrow() + ", which a script writes");
+        recordUnresolved("the whole file " + node.propertiesFilePath().orElseThrow()
+            + ", which a script writes");
       }
     }
     return text.isPresent();
   }
 
-  private void byCommand(OptionsBuilder options) {
+  private void addCommandConfig(OptionsBuilder options) {
     if (!addFile(options)) {
       options.markIncomplete();
-      node.readPath()
-          .map(path -> SampleConfig.at(path, node.container(), node.main(), catalogue))
+      node.propertiesFilePath()
+          .map(path -> SampleConfig.propertiesAt(path, node.container(), node.main(), catalogue))
           .ifPresent(
               sample -> options.addImageDefaults(sample, node.main().program().place()));
-      cannotFollow(node.readPath()
+      recordUnresolved(node.propertiesFilePath()
           .map(path -> "the file " + path + ", which is not in the bundle")
           .orElse("the properties file that Kafka is started with"));
     }
-    options.overrides(node.main().arguments());
+    options.addOverrides(node.main().arguments());
   }
 
-  private void byImage(OptionsBuilder options) {
+  private void addEntrypointConfig(OptionsBuilder options) {
     KafkaImage image = node.image();
     if (node.changesEntrypoint()) {
-      cannotFollow("the image's entrypoint, parts of which the start script changes");
+      recordUnresolved("the image's entrypoint, parts of which the start script changes");
     }
     boolean hasFile = addFile(options);
     boolean mayHaveFile = !hasFile && addHiddenFile(options);
     boolean fileWins = hasFile && image == KafkaImage.BITNAMI;
     if (!fileWins) {
-      options.environment(image::option);
+      options.environment(image::propertyForVariable);
     }
     // Apache images use their default file only if nothing else is configured.
     if (image.isApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
@@ -155,7 +159,7 @@ final class ConfigSources {
    * contain. Returns false if there is no such file.
    */
   private boolean addHiddenFile(OptionsBuilder options) {
-    for (String path : node.image().readFiles()) {
+    for (String path : node.image().mountedPropertiesFiles()) {
       if (node.files().mayHold(path)) {
         Optional<Container.Mount> mount = node.container().mountOf(path);
         options.markIncomplete();

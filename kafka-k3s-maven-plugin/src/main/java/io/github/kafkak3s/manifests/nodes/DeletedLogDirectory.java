@@ -40,7 +40,7 @@ public record DeletedLogDirectory(
     for (ContainerRun run : node.runs()) {
       for (Command command : run.commands()) {
         for (LogDirectory directory : node.logDirectories()) {
-          if (command.certain() && empties(run.container(), command, directory)) {
+          if (command.certain() && wipesDirectory(run.container(), command, directory)) {
             return Optional.of(new DeletedLogDirectory(
                 run.container(), command.text(), command.place(), directory));
           }
@@ -50,21 +50,22 @@ public record DeletedLogDirectory(
     return Optional.empty();
   }
 
-  private static boolean empties(Container container, Command command, LogDirectory directory) {
+  private static boolean wipesDirectory(
+      Container container, Command command, LogDirectory directory) {
     String program = command.name();
     List<Command.Word> arguments = command.words().subList(1, command.words().size());
     if (program.startsWith("mkfs") || program.equals("mke2fs") || program.equals("wipefs")) {
       return directory.isOnPersistentVolume() && !program.equals("wipefs")
-          || texts(arguments).contains("-a")
-          || texts(arguments).contains("--all");
+          || wordTexts(arguments).contains("-a")
+          || wordTexts(arguments).contains("--all");
     }
-    boolean deletes = program.equals("rm") && isRecursive(texts(arguments))
-        || program.equals("find") && deletesAll(texts(arguments));
+    boolean deletes = program.equals("rm") && isRecursive(wordTexts(arguments))
+        || program.equals("find") && deletesAll(wordTexts(arguments));
     if (!deletes) {
       return false;
     }
     for (Command.Word word : arguments) {
-      String target = target(command, word.text().known().orElse(""));
+      String target = resolveTargetPath(command, word.text().valueIfKnown().orElse(""));
       if (target.startsWith("/")) {
         for (String path : pathsOf(container, directory)) {
           if (covers(target, word.isPattern(), path)) {
@@ -77,15 +78,19 @@ public record DeletedLogDirectory(
   }
 
   /** Resolves a relative file name against the command's working directory, if that is known. */
-  private static String target(Command command, String name) {
+  private static String resolveTargetPath(Command command, String name) {
     boolean isRelative = !name.isEmpty() && !name.startsWith("/") && !name.startsWith("-");
     return isRelative
-        ? command.directory().known().map(directory -> directory + "/" + name).orElse(name)
+        ? command
+            .directory()
+            .valueIfKnown()
+            .map(directory -> directory + "/" + name)
+            .orElse(name)
         : name;
   }
 
-  private static List<String> texts(List<Command.Word> words) {
-    return words.stream().map(word -> word.text().known().orElse("")).toList();
+  private static List<String> wordTexts(List<Command.Word> words) {
+    return words.stream().map(word -> word.text().valueIfKnown().orElse("")).toList();
   }
 
   /**
@@ -118,9 +123,9 @@ public record DeletedLogDirectory(
       return paths;
     }
     Mount home = directory.mount().get();
-    String inVolume = ContainerFiles.inVolume(home, directory.path());
+    String inVolume = ContainerFiles.toPathInVolume(home, directory.path());
     for (Mount mount : container.mounts()) {
-      String root = ContainerFiles.inVolume(mount, mount.path());
+      String root = ContainerFiles.toPathInVolume(mount, mount.path());
       boolean isBelow = root.isEmpty() || inVolume.equals(root) || inVolume.startsWith(root + "/");
       if (mount.volume().equals(home.volume()) && isBelow) {
         String below = inVolume.substring(Math.min(inVolume.length(), root.length()));
@@ -144,7 +149,9 @@ public record DeletedLogDirectory(
     for (int i = 0; i < wanted.length; i++) {
       List<String> names = i < segments.length ? List.of(segments[i]) : CONTENT;
       for (String name : names) {
-        if (!(isPattern ? pattern(wanted[i]).matcher(name).matches() : wanted[i].equals(name))) {
+        if (!(isPattern
+            ? globToPattern(wanted[i]).matcher(name).matches()
+            : wanted[i].equals(name))) {
           return false;
         }
       }
@@ -152,7 +159,7 @@ public record DeletedLogDirectory(
     return true;
   }
 
-  private static Pattern pattern(String glob) {
+  private static Pattern globToPattern(String glob) {
     StringBuilder pattern = new StringBuilder();
     for (char c : glob.toCharArray()) {
       pattern.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(String.valueOf(c)));

@@ -19,11 +19,11 @@ public final class DynamicQuorum {
    * node lists bootstrap servers. It may also keep a static voter list from before a scale-up, but
    * that list has no more entries than the bootstrap server list.
    */
-  public static boolean has(KafkaNode node) {
+  public static boolean isUsedBy(KafkaNode node) {
     int voters =
         node.declared().list("controller.quorum.voters").map(List::size).orElse(0);
     return node.workload().podLabels().containsKey(KafkaCluster.LABEL)
-        && node.declared().explicit(BOOTSTRAP).isPresent()
+        && node.declared().findExplicit(BOOTSTRAP).isPresent()
         && node.declared().list(BOOTSTRAP).map(List::size).orElse(0) >= voters;
   }
 
@@ -35,8 +35,8 @@ public final class DynamicQuorum {
     List<Voter> voters = new ArrayList<>();
     Optional<NodeOption> servers = Optional.empty();
     for (KafkaNode node : nodes) {
-      if (node.isController() && has(node)) {
-        servers = servers.or(() -> node.declared().explicit(BOOTSTRAP));
+      if (node.isController() && isUsedBy(node)) {
+        servers = servers.or(() -> node.declared().findExplicit(BOOTSTRAP));
         node.declared().list(BOOTSTRAP).orElse(List.of()).stream()
             .filter(server -> server.startsWith(node.podName() + "."))
             .flatMap(server -> node.nodeId().flatMap(id -> Voter.parse(id + "@" + server)).stream())

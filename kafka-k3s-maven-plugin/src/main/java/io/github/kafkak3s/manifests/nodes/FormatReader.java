@@ -41,17 +41,17 @@ record FormatReader(
     ProcessLaunch main = node.main();
     for (ProcessLaunch launch : launches) {
       if (!launch.formats().isEmpty()) {
-        return called(launch, launch.formats().get(0));
+        return readScriptCall(launch, launch.formats().get(0));
       }
     }
     if (node.changesEntrypoint()) {
-      return nothing(By.UNKNOWN, main.program().place());
+      return withoutFormatStep(By.UNKNOWN, main.program().place());
     }
     if (isZooKeeper && !node.image().isApache()) {
-      return nothing(By.NOTHING, main.program().place());
+      return withoutFormatStep(By.NOTHING, main.program().place());
     }
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
-      return byImage(main.environment());
+      return readEntrypointFormat(main.environment());
     }
     // The analysis is incomplete if an init container runs the entrypoint of its image, because
     // that entrypoint could format the disk.
@@ -61,7 +61,8 @@ record FormatReader(
           && launch.kind() != ProcessLaunch.Kind.ENTRYPOINT
           && launch.runs().stream().noneMatch(FormatReader::mayFormat);
     }
-    return nothing(isFollowed ? By.NOTHING : By.UNKNOWN, main.program().place());
+    return withoutFormatStep(
+        isFollowed ? By.NOTHING : By.UNKNOWN, main.program().place());
   }
 
   /** Returns whether a script may format the disk without calling kafka-storage directly. */
@@ -77,11 +78,11 @@ record FormatReader(
     return node.container().envPlace();
   }
 
-  private FormatCommand nothing(By by, Place place) {
-    return unscripted(by, Optional.empty(), envPlace(), false, place);
+  private FormatCommand withoutFormatStep(By by, Place place) {
+    return formatWithoutScript(by, Optional.empty(), envPlace(), false, place);
   }
 
-  private static FormatCommand unscripted(
+  private static FormatCommand formatWithoutScript(
       By by, Optional<String> id, Place idPlace, boolean isRandom, Place place) {
     return new FormatCommand(
         by,
@@ -98,9 +99,9 @@ record FormatReader(
         Optional.empty());
   }
 
-  private FormatCommand called(ProcessLaunch launch, FormatCall call) {
+  private FormatCommand readScriptCall(ProcessLaunch launch, FormatCall call) {
     Optional<LocatedWord> id = call.value("--cluster-id", "-t");
-    Optional<String> known = id.isPresent() ? id.get().known() : Optional.empty();
+    Optional<String> known = id.isPresent() ? id.get().valueIfKnown() : Optional.empty();
     if (known.isPresent() && known.get().isEmpty()) {
       known = Optional.empty();
     }
@@ -118,21 +119,21 @@ record FormatReader(
         known,
         place,
         known.isEmpty() && launch.makesIds(),
-        guard(launch),
+        detectGuard(launch),
         call.program().place(),
         call.arguments().stream().map(LocatedWord::text).toList(),
         call.unwritten(),
         call.missing(),
-        options(launch, call),
+        readFormatConfig(launch, call),
         Optional.of(call.container()),
-        target(launch, call));
+        findFormatTarget(launch, call));
   }
 
   /**
    * Returns the node ID and log directories that a format command writes. Returns empty if the pod
    * has several format commands, or if the pod edits {@code meta.properties} directly.
    */
-  private Optional<FormatTarget> target(ProcessLaunch launch, FormatCall call) {
+  private Optional<FormatTarget> findFormatTarget(ProcessLaunch launch, FormatCall call) {
     long calls =
         node.launches().stream().mapToLong(each -> each.formats().size()).sum();
     boolean isEdited = node.launches().stream()
@@ -147,12 +148,12 @@ record FormatReader(
     if (text == null) {
       builder.markIncomplete();
       builder.addImageDefaults(
-          SampleConfig.at(path, call.container(), launch, catalogue),
+          SampleConfig.propertiesAt(path, call.container(), launch, catalogue),
           call.program().place());
     } else if (Properties.of(text).isPartial()) {
       return Optional.empty();
     } else {
-      builder.file(Properties.of(text), OptionOrigin.FILE);
+      builder.addPropertiesFile(Properties.of(text), OptionOrigin.FILE);
     }
     Options options = builder.build(catalogue, call.program().place());
     return Optional.of(new FormatTarget(
@@ -163,15 +164,19 @@ record FormatReader(
             .read(options, false)));
   }
 
-  private static Guard guard(ProcessLaunch launch) {
+  private static Guard detectGuard(ProcessLaunch launch) {
     for (LocatedText script : launch.scripts()) {
-      String text = script.text().shown("");
+      String text = script.text().renderWithPlaceholder("");
       if (text.contains(PROGRAM)) {
         return Guard.CONTROLLERS;
       }
       for (ConfigFile file : launch.configs()) {
         if (file.key().equals(POLICY) && text.contains(file.path())) {
-          boolean isOpen = file.text().text().shown("").lines().anyMatch("bootstrap=true"::equals);
+          boolean isOpen = file.text()
+              .text()
+              .renderWithPlaceholder("")
+              .lines()
+              .anyMatch("bootstrap=true"::equals);
           return isOpen ? Guard.OPEN_POLICY : Guard.POLICY;
         }
       }
@@ -182,10 +187,12 @@ record FormatReader(
   /**
    * Returns the configuration that a format command reads, or empty if it uses Kafka's own file.
    */
-  private Optional<Options> options(ProcessLaunch launch, FormatCall call) {
+  private Optional<Options> readFormatConfig(ProcessLaunch launch, FormatCall call) {
     LocatedText text = call.config().map(launch.files()::get).orElse(null);
     boolean isKafkas = text == null
-        || node.readText().filter(read -> read.text().equals(text.text())).isPresent();
+        || node.propertiesFileText()
+            .filter(read -> read.text().equals(text.text()))
+            .isPresent();
     if (isKafkas) {
       return Optional.empty();
     }
@@ -194,20 +201,22 @@ record FormatReader(
     if (properties.isPartial()) {
       options.markIncomplete();
     }
-    options.file(properties, OptionOrigin.FILE);
+    options.addPropertiesFile(properties, OptionOrigin.FILE);
     List<ConfigFile.Entry> entries = properties.entries();
     Place first = entries.isEmpty() ? call.program().place() : entries.get(0).place();
     return Optional.of(options.build(catalogue, first));
   }
 
-  private FormatCommand byImage(Environment environment) {
+  private FormatCommand readEntrypointFormat(Environment environment) {
     if (!node.image().isKnown()) {
-      return nothing(By.UNKNOWN, envPlace());
+      return withoutFormatStep(By.UNKNOWN, envPlace());
     }
-    return node.image() == KafkaImage.BITNAMI ? byBitnami(environment) : byVariable(environment);
+    return node.image() == KafkaImage.BITNAMI
+        ? readBitnamiFormat(environment)
+        : readFormatFromClusterIdVariable(environment);
   }
 
-  private FormatCommand byVariable(Environment environment) {
+  private FormatCommand readFormatFromClusterIdVariable(Environment environment) {
     Optional<String> otherwise = node.image().defaultClusterId();
     Place place = envPlace();
     for (String name : node.image().clusterIdVariables()) {
@@ -216,14 +225,14 @@ record FormatReader(
       boolean isEmpty =
           variable.flatMap(Variable::value).filter(String::isEmpty).isPresent();
       if (variable.isPresent() && !(isEmpty && otherwise.isPresent())) {
-        return byImage(
+        return readEntrypointFormat(
             variable.get().value(), variable.get().valuePlace(), differsPerPod(variable.get()));
       }
     }
     if (otherwise.isPresent() && environment.complete()) {
-      return byImage(otherwise, place, false);
+      return readEntrypointFormat(otherwise, place, false);
     }
-    return nothing(environment.complete() ? By.NOTHING : By.UNKNOWN, envPlace());
+    return withoutFormatStep(environment.complete() ? By.NOTHING : By.UNKNOWN, envPlace());
   }
 
   /**
@@ -236,16 +245,16 @@ record FormatReader(
         .anyMatch(path -> path.equals("metadata.uid") || path.startsWith("status.podIP"));
   }
 
-  private FormatCommand byBitnami(Environment environment) {
-    FormatCommand given = byVariable(environment);
+  private FormatCommand readBitnamiFormat(Environment environment) {
+    FormatCommand given = readFormatFromClusterIdVariable(environment);
     boolean isGiven =
         given.by() == By.IMAGE && given.clusterId().filter(String::isEmpty).isEmpty();
     return isGiven || given.by() == By.UNKNOWN
         ? given
-        : byImage(Optional.empty(), envPlace(), true);
+        : readEntrypointFormat(Optional.empty(), envPlace(), true);
   }
 
-  private FormatCommand byImage(Optional<String> id, Place place, boolean isRandom) {
-    return unscripted(By.IMAGE, id, place, isRandom, node.container().place());
+  private FormatCommand readEntrypointFormat(Optional<String> id, Place place, boolean isRandom) {
+    return formatWithoutScript(By.IMAGE, id, place, isRandom, node.container().place());
   }
 }

@@ -32,8 +32,8 @@ public record FormatTarget(
   private static List<String> location(LogDirectory directory, Container seenFrom) {
     return directory
         .mount()
-        .map(mount ->
-            List.of("volume", mount.volume(), ContainerFiles.inVolume(mount, directory.path())))
+        .map(mount -> List.of(
+            "volume", mount.volume(), ContainerFiles.toPathInVolume(mount, directory.path())))
         .orElse(List.of("container", seenFrom.name(), directory.path()));
   }
 }

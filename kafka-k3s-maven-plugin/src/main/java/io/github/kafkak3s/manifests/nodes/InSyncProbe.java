@@ -25,7 +25,7 @@ public final class InSyncProbe {
   }
 
   /** Returns the JVM option that starts the agent. */
-  public static String agent(String directory, String properties, String file) {
+  public static String agentJvmOption(String directory, String properties, String file) {
     return AGENT.formatted(directory) + properties + "," + file;
   }
 
@@ -57,6 +57,6 @@ public final class InSyncProbe {
   private static boolean isScript(KafkaNode node, String path) {
     ConfigFile file = node.started().files().configs().get(path);
     return file != null
-        && file.text().text().known().filter(InSyncScript::matches).isPresent();
+        && file.text().text().valueIfKnown().filter(InSyncScript::matches).isPresent();
   }
 }

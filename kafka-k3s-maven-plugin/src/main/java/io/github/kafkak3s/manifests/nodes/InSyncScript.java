@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 /**
  * The readiness probe script that waits until a broker's replicas are in sync. Bundles generated
- * with defaults version 5 use it. The script needs {@code POD_NAME} and a POSIX shell with {@code
- * sed}, {@code grep}, {@code tr} and {@code tail}, which both supported images provide.
+ * with defaults version 5 use it. The script needs {@code POD_NAME} and a POSIX shell with
+ * {@code sed}, {@code grep}, {@code tr} and {@code tail}, which both supported images provide.
  *
  * @param config the directory that contains {@code <pod>.properties}
  * @param scratch a writable directory
@@ -19,7 +19,7 @@ public record InSyncScript(String config, String scratch, String process, String
   /** The script's ConfigMap key and file name. */
   public static final String KEY = "in-sync.sh";
 
-  private static final String TEMPLATE = Resources.text(InSyncScript.class, KEY);
+  private static final String TEMPLATE = Resources.readText(InSyncScript.class, KEY);
 
   /**
    * Matches the script with any parameter values, as long as each is a word or a simple command.

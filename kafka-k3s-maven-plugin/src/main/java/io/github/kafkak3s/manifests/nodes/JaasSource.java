@@ -25,8 +25,8 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
   /** The JAAS file section used by listeners that have no section of their own. */
   public static final String SECTION = "KafkaServer";
 
-  public static String option(NodeListener listener, String mechanism) {
-    return listener.option(mechanism.toLowerCase(Locale.ROOT) + "." + OPTION);
+  public static String jaasPropertyName(NodeListener listener, String mechanism) {
+    return listener.prefixedPropertyName(mechanism.toLowerCase(Locale.ROOT) + "." + OPTION);
   }
 
   /**
@@ -34,12 +34,13 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
    * known.
    */
   public static Optional<JaasSource> of(KafkaNode node, NodeListener listener, String mechanism) {
-    String name = option(listener, mechanism);
-    Optional<NodeOption> written = node.declared().explicit(name);
+    String name = jaasPropertyName(listener, mechanism);
+    Optional<NodeOption> written = node.declared().findExplicit(name);
     return written.isEmpty()
         ? ofFile(node)
         : JaasText.option(written.get().text().raw())
-            .map(jaas -> new JaasSource(name, false, jaas, line -> written.get().givenAt()));
+            .map(
+                jaas -> new JaasSource(name, false, jaas, line -> written.get().definitionPlace()));
   }
 
   /** Returns the JAAS file, if the bundle contains it. */
@@ -47,7 +48,7 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
     Optional<RequiredFile> needed = RequiredFile.jaasFile(node);
     for (ConfigFile file : node.files()) {
       if (needed.isPresent() && file.path().equals(needed.get().path())) {
-        return JaasText.file(file.text().text().raw())
+        return JaasText.parseFile(file.text().text().raw())
             .map(jaas -> new JaasSource(file.path(), true, jaas, file.text()::placeOfLine));
       }
     }

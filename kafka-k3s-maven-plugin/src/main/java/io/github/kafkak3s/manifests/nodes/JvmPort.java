@@ -92,8 +92,8 @@ public record JvmPort(Owner owner, int number, Variable variable) {
   }
 
   private static void add(Owner owner, String number, Variable variable, List<JvmPort> ports) {
-    if (Ports.number(number) > 0) {
-      ports.add(new JvmPort(owner, Ports.number(number), variable));
+    if (Ports.parsePort(number) > 0) {
+      ports.add(new JvmPort(owner, Ports.parsePort(number), variable));
     }
   }
 }

@@ -40,12 +40,12 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
 
   /** Returns the nodes that have the broker role. */
   public List<KafkaNode> brokers() {
-    return with(Role.BROKER);
+    return nodesWithRole(Role.BROKER);
   }
 
   /** Returns the nodes that have the controller role. */
   public List<KafkaNode> controllers() {
-    return with(Role.CONTROLLER);
+    return nodesWithRole(Role.CONTROLLER);
   }
 
   /** Returns the nodes whose roles are unknown. */
@@ -53,7 +53,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return nodes.stream().filter(node -> node.roles().isEmpty()).toList();
   }
 
-  private List<KafkaNode> with(Role role) {
+  private List<KafkaNode> nodesWithRole(Role role) {
     return nodes.stream().filter(node -> node.roles().contains(role)).toList();
   }
 
@@ -111,7 +111,7 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
   }
 
   /** Returns whether the cluster has a single node, as is typical for development. */
-  public boolean isSingle() {
+  public boolean isSingleNode() {
     return nodes.size() == 1;
   }
 }

@@ -119,7 +119,7 @@ public record KafkaNode(
     if (!written.isEmpty()) {
       return Optional.of(written);
     }
-    return image().user(container().image().tag().orElse(""));
+    return image().userId(container().image().tag().orElse(""));
   }
 
   /** Returns the environment variables of the Kafka process. */
@@ -148,7 +148,8 @@ public record KafkaNode(
    */
   public boolean loadsStores(NodeListener listener) {
     return declared
-        .firstExplicit(List.of(listener.option(CertificateReload.OPTION), CertificateReload.OPTION))
+        .firstExplicit(List.of(
+            listener.prefixedPropertyName(CertificateReload.OPTION), CertificateReload.OPTION))
         .map(option -> option.value().orElse("?").trim().matches("|org\\.apache\\.kafka\\..*"))
         .orElse(true);
   }
@@ -169,8 +170,8 @@ public record KafkaNode(
   }
 
   /** Returns the mounted properties file that Kafka or the image reads, if any. */
-  public Optional<ConfigFile> readFile() {
-    return started.readFile();
+  public Optional<ConfigFile> propertiesFileInUse() {
+    return started.propertiesFileInUse();
   }
 
   /** Returns the config property that sets the node ID: {@code node.id} or {@code broker.id}. */
@@ -180,7 +181,7 @@ public record KafkaNode(
 
   static Optional<NodeOption> idOption(Options declared) {
     Optional<NodeOption> id = declared.withImageDefaults("node.id");
-    return id.isPresent() ? id : declared.explicit("broker.id");
+    return id.isPresent() ? id : declared.findExplicit("broker.id");
   }
 
   /** Returns whether the node has the broker role; false if the roles are unknown. */
@@ -209,8 +210,8 @@ public record KafkaNode(
   }
 
   static boolean isZooKeeper(Options declared) {
-    return declared.explicit("process.roles").isEmpty()
-        && declared.explicit("zookeeper.connect").isPresent();
+    return declared.findExplicit("process.roles").isEmpty()
+        && declared.findExplicit("zookeeper.connect").isPresent();
   }
 
   /**
@@ -231,12 +232,12 @@ public record KafkaNode(
   }
 
   static boolean isConfigured(Options effective) {
-    boolean namesQuorum = effective.explicit("controller.quorum.voters").isPresent()
-        || effective.explicit("controller.quorum.bootstrap.servers").isPresent();
+    boolean namesQuorum = effective.findExplicit("controller.quorum.voters").isPresent()
+        || effective.findExplicit("controller.quorum.bootstrap.servers").isPresent();
     return namesQuorum
-            && effective.explicit("process.roles").isPresent()
-            && effective.explicit("controller.listener.names").isPresent()
-        || effective.explicit("zookeeper.connect").isPresent();
+            && effective.findExplicit("process.roles").isPresent()
+            && effective.findExplicit("controller.listener.names").isPresent()
+        || effective.findExplicit("zookeeper.connect").isPresent();
   }
 
   /** Returns the names of the variables referenced by a start script or by another variable. */
@@ -244,7 +245,7 @@ public record KafkaNode(
     List<String> texts = new ArrayList<>();
     for (ContainerRun run : runs) {
       for (LocatedText script : run.scripts()) {
-        texts.add(script.text().shown(""));
+        texts.add(script.text().renderWithPlaceholder(""));
       }
     }
     for (Variable variable : environment().all()) {
@@ -322,7 +323,7 @@ public record KafkaNode(
     return declared
         .ofListener(listener.name(), "sasl.enabled.mechanisms")
         .flatMap(NodeOption::value)
-        .map(Options::items);
+        .map(Options::splitCommaList);
   }
 
   /**
@@ -330,7 +331,7 @@ public record KafkaNode(
    * pod's host name. If {@code advertised.listeners} is unset, Kafka advertises {@code listeners}.
    */
   public boolean advertisesOwnName(NodeListener listener) {
-    Optional<NodeOption> advertised = advertised();
+    Optional<NodeOption> advertised = advertisedListenersProperty();
     String entries = advertised.isPresent()
             && (declared.complete() || !advertised.get().name().equals("listeners"))
         ? advertised.get().text().raw()
@@ -346,7 +347,7 @@ public record KafkaNode(
   public String advertisedAsWritten(NodeListener listener) {
     Matcher entry = Pattern.compile(
             "(?i)(?:^|,)\\s*" + Pattern.quote(listener.name()) + "://([^,]*):")
-        .matcher(advertised().map(NodeOption::raw).orElse(""));
+        .matcher(advertisedListenersProperty().map(NodeOption::raw).orElse(""));
     return entry.find() ? entry.group(1) : "";
   }
 
@@ -354,29 +355,33 @@ public record KafkaNode(
    * Returns the location of {@code advertised.listeners}, or of {@code listeners} if that is unset.
    */
   public Place advertisedPlace() {
-    return advertised().isPresent() ? advertised().get().keyPlace() : declared.placeOfAbsent();
+    return advertisedListenersProperty().isPresent()
+        ? advertisedListenersProperty().get().keyPlace()
+        : declared.placeOfAbsent();
   }
 
-  private Optional<NodeOption> advertised() {
+  private Optional<NodeOption> advertisedListenersProperty() {
     Optional<NodeOption> advertised = declared.withImageDefaults("advertised.listeners");
     return advertised.isPresent() ? advertised : declared.withDefaults("listeners");
   }
 
   /** Returns whether a listener is this broker's inter-broker listener. */
-  public boolean isBetweenBrokers(NodeListener listener) {
-    return isBroker() && !listener.isController() && declared.isBetweenBrokers(listener.name());
+  public boolean isInterBrokerListener(NodeListener listener) {
+    return isBroker()
+        && !listener.isController()
+        && declared.isInterBrokerListener(listener.name());
   }
 
   /** Returns whether a listener carries inter-broker or controller traffic to this node. */
-  public boolean isBetweenNodes(NodeListener listener) {
-    return listener.isController() ? isController() : isBetweenBrokers(listener);
+  public boolean isInterNodeListener(NodeListener listener) {
+    return listener.isController() ? isController() : isInterBrokerListener(listener);
   }
 
   /**
    * Returns whether a listener may carry inter-broker or controller traffic. Returns true if the
    * inter-broker listener is unknown.
    */
-  public boolean mayBeBetweenNodes(NodeListener listener) {
+  public boolean mayBeInterNodeListener(NodeListener listener) {
     Optional<String> between = declared.interBrokerListener();
     return listener.isController() || between.isEmpty() || between.get().equals(listener.name());
   }

@@ -22,17 +22,17 @@ public final class ListenerReader {
    * @param byPodIp the names of the listeners that are advertised by the IP address of the pod
    */
   static List<NodeListener> read(Options options, Set<String> byPodIp) {
-    List<ListenerAddress> bound = addresses(options, "listeners");
+    List<ListenerAddress> bound = parseAddresses(options, "listeners");
     Map<String, ListenerAddress> advertised = new LinkedHashMap<>();
-    for (ListenerAddress address : addresses(options, "advertised.listeners")) {
+    for (ListenerAddress address : parseAddresses(options, "advertised.listeners")) {
       advertised.putIfAbsent(address.name(), address);
     }
     Set<String> controllers = new HashSet<>();
     for (String name : options.list("controller.listener.names").orElse(List.of())) {
       controllers.add(name.toUpperCase(Locale.ROOT));
     }
-    Optional<NodeOption> map = options.explicit("listener.security.protocol.map");
-    Map<String, SecurityProtocol> protocols = protocols(options);
+    Optional<NodeOption> map = options.findExplicit("listener.security.protocol.map");
+    Map<String, SecurityProtocol> protocols = parseProtocolMap(options);
     List<NodeListener> listeners = new ArrayList<>();
     for (ListenerAddress address : bound) {
       boolean isController = controllers.contains(address.name());
@@ -52,16 +52,16 @@ public final class ListenerReader {
     return List.copyOf(listeners);
   }
 
-  private static List<ListenerAddress> addresses(Options options, String name) {
+  private static List<ListenerAddress> parseAddresses(Options options, String name) {
     return options.withDefaults(name).map(NodeOption::addresses).orElse(List.of());
   }
 
   /** Returns the security protocol of each listener, keyed by upper-case listener name. */
-  public static Map<String, SecurityProtocol> protocols(Options options) {
+  public static Map<String, SecurityProtocol> parseProtocolMap(Options options) {
     Map<String, SecurityProtocol> protocols = new HashMap<>();
     for (String pair : options.list("listener.security.protocol.map").orElse(List.of())) {
       int colon = pair.indexOf(':');
-      Optional<SecurityProtocol> protocol = SecurityProtocol.named(pair.substring(colon + 1));
+      Optional<SecurityProtocol> protocol = SecurityProtocol.findByName(pair.substring(colon + 1));
       if (colon > 0 && protocol.isPresent()) {
         protocols.put(pair.substring(0, colon).trim().toUpperCase(Locale.ROOT), protocol.get());
       }

@@ -34,34 +34,35 @@ record LogDirectoryReader(
     if (dirs.isPresent()) {
       add(dirs.get(), directories);
     }
-    Optional<NodeOption> metadata = options.explicit("metadata.log.dir");
+    Optional<NodeOption> metadata = options.findExplicit("metadata.log.dir");
     if (metadata.isPresent()) {
       add(metadata.get(), directories);
     }
     if (directories.isEmpty() && isOwnImage && dirs.isEmpty()) {
-      return List.of(somewhere(options.placeOfAbsent()));
+      return List.of(guessLogDirectory(options.placeOfAbsent()));
     }
     return List.copyOf(directories.values());
   }
 
-  private LogDirectory somewhere(Place place) {
+  private LogDirectory guessLogDirectory(Place place) {
     String path = "wherever the image keeps it";
     for (Mount mount : BrokerDetector.persistentMounts(workload, container)) {
       if (path.charAt(0) != '/' || mount.path().contains("kafka") && !path.contains("kafka")) {
         path = mount.path() + "/…";
       }
     }
-    return directory(path, NodeOption.ofDefault("log.dirs", path, place, OptionOrigin.IMAGE));
+    return resolveLogDirectory(
+        path, NodeOption.ofDefault("log.dirs", path, place, OptionOrigin.IMAGE));
   }
 
   private void add(NodeOption fact, Map<String, LogDirectory> directories) {
-    for (String item : Options.items(fact.value().orElse(""))) {
+    for (String item : Options.splitCommaList(fact.value().orElse(""))) {
       String directory = item.startsWith("/") ? "" : container.node().textAt("workingDir");
       String path = ((directory.isEmpty() ? "" : directory + "/") + item)
           .replaceAll("/(?:[.]?/)++", "/")
           .replaceFirst("(?<=.)/$", "");
       if (container.mountOf(path).isPresent() || !isLinked(path)) {
-        directories.putIfAbsent(path, directory(path, fact));
+        directories.putIfAbsent(path, resolveLogDirectory(path, fact));
       }
     }
   }
@@ -78,13 +79,13 @@ record LogDirectoryReader(
         .anyMatch(link -> (path + "/").startsWith(link + "/"));
   }
 
-  private LogDirectory directory(String path, NodeOption fact) {
+  private LogDirectory resolveLogDirectory(String path, NodeOption fact) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {
       return new LogDirectory(
           path, fact, mount, Kind.CONTAINER, Optional.empty(), Optional.empty());
     }
-    Optional<YamlMap> template = workload.claim(mount.get().volume());
+    Optional<YamlMap> template = workload.findClaimTemplate(mount.get().volume());
     Optional<YamlMap> volume =
         template.isPresent() ? template : workload.volume(mount.get().volume());
     Kind kind = template.isPresent()
@@ -95,17 +96,23 @@ record LogDirectoryReader(
           case "hostPath" -> Kind.HOST_PATH;
           default -> Kind.OTHER;
         };
-    Optional<YamlMap> claim = template.isPresent() ? template : volume.flatMap(this::claim);
+    Optional<YamlMap> claim =
+        template.isPresent() ? template : volume.flatMap(this::findVolumeClaim);
     return new LogDirectory(
-        path, fact, mount, kind, claim.isPresent() ? claim : volume, hiding(path, mount.get()));
+        path,
+        fact,
+        mount,
+        kind,
+        claim.isPresent() ? claim : volume,
+        findShadowingImageVolume(path, mount.get()));
   }
 
   /**
    * Returns the image {@code VOLUME} that is below the mount and contains the directory, if any.
    */
-  private Optional<String> hiding(String path, Mount mount) {
+  private Optional<String> findShadowingImageVolume(String path, Mount mount) {
     String above = mount.path().equals("/") ? "/" : mount.path() + "/";
-    for (String volume : container.image().kafka().volumes()) {
+    for (String volume : container.image().kafkaImageFamily().volumes()) {
       if (volume.startsWith(above) && (path + "/").startsWith(volume + "/")) {
         return Optional.of(volume);
       }
@@ -114,7 +121,7 @@ record LogDirectoryReader(
   }
 
   /** Returns the PVC or ephemeral claim template behind a volume, if the bundle contains it. */
-  private Optional<YamlMap> claim(YamlMap volume) {
+  private Optional<YamlMap> findVolumeClaim(YamlMap volume) {
     if (volume.at("ephemeral", "volumeClaimTemplate") instanceof YamlMap template) {
       return Optional.of(template);
     }

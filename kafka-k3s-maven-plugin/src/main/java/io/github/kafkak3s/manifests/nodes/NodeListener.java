@@ -24,7 +24,7 @@ public record NodeListener(
     boolean isController,
     Optional<SecurityProtocol> protocol,
     ClientCertificate clientCertificate) {
-  public String option(String name) {
+  public String prefixedPropertyName(String name) {
     return ListenerOption.prefix(this.name) + name;
   }
 

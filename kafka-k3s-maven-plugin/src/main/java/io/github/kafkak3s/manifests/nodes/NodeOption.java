@@ -41,7 +41,7 @@ public record NodeOption(
 
   /** Returns the value, or empty if part of it is only known at run time. */
   public Optional<String> value() {
-    return text.known();
+    return text.valueIfKnown();
   }
 
   /**
@@ -79,7 +79,7 @@ public record NodeOption(
   /**
    * Returns the location of the variable that supplies the value, or else the location of the key.
    */
-  public Place givenAt() {
+  public Place definitionPlace() {
     return variable.isPresent() ? variable.get().place() : keyPlace;
   }
 }

@@ -96,13 +96,13 @@ public final class NodeReader {
     }
     Set<String> read = new HashSet<>();
     for (ResolvedPod node : started) {
-      if (node.readFile().isPresent()) {
-        read.add(node.readFile().get().identity());
+      if (node.propertiesFileInUse().isPresent()) {
+        read.add(node.propertiesFileInUse().get().identity());
       }
     }
     List<KafkaNode> nodes = new ArrayList<>();
     for (ResolvedPod node : started) {
-      nodes.add(node(node, read));
+      nodes.add(buildNode(node, read));
     }
     noteUnknownValues(nodes);
     return List.copyOf(nodes);
@@ -136,32 +136,32 @@ public final class NodeReader {
    */
   private static boolean needsNoNote(NodeOption fact, Options options) {
     String name = fact.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
-    Optional<KafkaOption> option = options.catalogue().broker(name);
+    Optional<KafkaOption> option = options.catalogue().findBrokerProperty(name);
     boolean isPassword = option.isPresent() && option.get().type() == KafkaOption.Type.PASSWORD
         || fact.name().endsWith("sasl.jaas.config")
         || fact.name().endsWith("password");
     boolean isHeld = fact.variable().isPresent()
         && (fact.variable().get().isSecret()
             || fact.variable().get().source() == Variable.Source.CONFIG_MAP);
-    boolean isProvided = Placeholders.in(fact.raw()).stream()
+    boolean isProvided = Placeholders.findReferences(fact.raw()).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
     boolean isReadable = fact.name().endsWith("listeners") && !fact.addresses().isEmpty();
     return isPassword
         || isReadable
         || isHeld
-        || isProvided && options.explicit("config.providers").isEmpty();
+        || isProvided && options.findExplicit("config.providers").isEmpty();
   }
 
-  private KafkaNode node(ResolvedPod started, Set<String> read) {
+  private KafkaNode buildNode(ResolvedPod started, Set<String> read) {
     ImageRef image = started.container().image();
     ReleaseReader release = ReleaseReader.of(image, declaredRelease);
-    KafkaNode node = node(started, read, release);
+    KafkaNode node = buildNode(started, read, release);
     return node.isZooKeeper() && release.isGuess(image)
-        ? node(started, read, ReleaseReader.LAST_WITH_ZOOKEEPER)
+        ? buildNode(started, read, ReleaseReader.LAST_WITH_ZOOKEEPER)
         : node;
   }
 
-  private KafkaNode node(ResolvedPod started, Set<String> read, ReleaseReader release) {
+  private KafkaNode buildNode(ResolvedPod started, Set<String> read, ReleaseReader release) {
     Container container = started.container();
     Workload workload = started.pod().workload();
     if (!release.release().isKnown() && declaredRelease.isEmpty()) {
@@ -172,21 +172,22 @@ public final class NodeReader {
     }
     OptionCatalogue catalogue = catalogues.of(release.release());
     List<ConfigFile> unread = unreadFiles(started, read);
-    Optional<ConfigFile> readFile = started.readFile();
+    Optional<ConfigFile> readFile = started.propertiesFileInUse();
     ConfigSources views = new ConfigSources(started, catalogue, namespace);
-    Options effective = views.effective().build(catalogue, placeOfAbsent(started, readFile));
+    Options effective =
+        views.collectEffectiveConfig().build(catalogue, placeOfAbsent(started, readFile));
     Optional<ConfigFile> unreadFile =
-        started.readText().isPresent() || KafkaNode.isConfigured(effective)
+        started.propertiesFileText().isPresent() || KafkaNode.isConfigured(effective)
             ? Optional.empty()
             : intendedConfigFile(started, unread);
-    Options declared = withRandomId(views.declared(unreadFile), started, catalogue)
+    Options declared = withRandomId(views.collectDeclaredConfig(unreadFile), started, catalogue)
         .build(catalogue, placeOfAbsent(started, readFile.isPresent() ? readFile : unreadFile));
     unknowns.addAll(started.unresolved());
     unknowns.addAll(views.unresolved());
 
     Optional<NodeOption> idFact = KafkaNode.idOption(declared);
     Optional<Integer> nodeId = idFact.isPresent() && idFact.get().value().isPresent()
-        ? id(idFact.get().value().get())
+        ? parseNodeId(idFact.get().value().get())
         : Optional.empty();
     List<NodeListener> listeners =
         ListenerReader.read(declared, advertisedByPodIp(started, declared, unreadFile));
@@ -206,7 +207,7 @@ public final class NodeReader {
         listeners,
         new LogDirectoryReader(workload, container, set, started.runs())
             .read(declared, !started.image().isKnown()),
-        ClusterReader.voters(declared),
+        ClusterReader.parseVoters(declared),
         started.runs());
   }
 
@@ -220,8 +221,8 @@ public final class NodeReader {
         && options.get("node.id").filter(id -> id.value().isEmpty()).isPresent()) {
       starts.read(new PodIdentity(started.pod().workload(), PodIdentity.EXAMPLE)).stream()
           .filter(example -> example.container().equals(started.container()))
-          .flatMap(example ->
-              new ConfigSources(example, catalogue, namespace).effective().get("node.id").stream())
+          .flatMap(example -> new ConfigSources(example, catalogue, namespace)
+              .collectEffectiveConfig().get("node.id").stream())
           .filter(id -> id.value().orElse("").contains(PodIdentity.RANDOM_END))
           .forEach(options::put);
     }
@@ -244,8 +245,8 @@ public final class NodeReader {
     }
     return startsWithPodIp.read(started.pod()).stream()
         .filter(sample -> sample.container().equals(started.container()))
-        .map(sample ->
-            new ConfigSources(sample, declared.catalogue(), namespace).declared(unreadFile))
+        .map(sample -> new ConfigSources(sample, declared.catalogue(), namespace)
+            .collectDeclaredConfig(unreadFile))
         .flatMap(options -> options.get(ADVERTISED).stream())
         .flatMap(option -> option.addresses().stream())
         .filter(address -> address.host().equals(SAMPLE_POD_IP))
@@ -256,8 +257,9 @@ public final class NodeReader {
   private static Place placeOfAbsent(ResolvedPod started, Optional<ConfigFile> file) {
     Optional<ConfigFile.Properties> properties =
         file.isPresent() ? file.get().properties() : Optional.empty();
-    if (properties.isEmpty() && started.readText().isPresent()) {
-      properties = Optional.of(ConfigFile.Properties.of(started.readText().get()));
+    if (properties.isEmpty() && started.propertiesFileText().isPresent()) {
+      properties =
+          Optional.of(ConfigFile.Properties.of(started.propertiesFileText().get()));
     }
     return properties.isPresent() && !properties.get().entries().isEmpty()
         ? properties.get().entries().get(0).place()
@@ -265,7 +267,7 @@ public final class NodeReader {
   }
 
   /** Parses a node ID, which must be a non-negative 32-bit integer. */
-  private static Optional<Integer> id(String text) {
+  private static Optional<Integer> parseNodeId(String text) {
     Optional<Long> id = Options.parseLong(text);
     return id.isPresent() && id.get() >= 0 && id.get() <= Integer.MAX_VALUE
         ? Optional.of(id.get().intValue())
@@ -291,12 +293,13 @@ public final class NodeReader {
       ResolvedPod started, List<ConfigFile> unread) {
     return switch (started.start().by()) {
       case COMMAND -> Optional.empty();
-      case IMAGE -> nearest(started, unread);
-      case UNKNOWN -> nearest(started, started.files().kafkaFiles());
+      case IMAGE -> findBestMatchingFile(started, unread);
+      case UNKNOWN -> findBestMatchingFile(started, started.files().kafkaFiles());
     };
   }
 
-  private static Optional<ConfigFile> nearest(ResolvedPod started, List<ConfigFile> files) {
+  private static Optional<ConfigFile> findBestMatchingFile(
+      ResolvedPod started, List<ConfigFile> files) {
     for (ConfigFile file : files) {
       if (file.key().contains(started.podName())) {
         return Optional.of(file);

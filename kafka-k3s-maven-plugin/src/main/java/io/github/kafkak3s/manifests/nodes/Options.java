@@ -27,7 +27,7 @@ import java.util.Optional;
  *   <li>Value with defaults applied: {@link #value}, {@link #number}, {@link #flag}, {@link #list}
  *   <li>Value with its location and origin: {@link #withDefaults}
  *   <li>Value for one listener: {@link #ofListener}
- *   <li>Explicit settings only: {@link #explicit}, {@link #firstExplicit}
+ *   <li>Explicit settings only: {@link #findExplicit}, {@link #firstExplicit}
  *   <li>Explicit settings and image defaults: {@link #withImageDefaults}, {@link #all}
  *   <li>Whether a property is definitely unset: {@link #lacks}
  *   <li>Location for reporting a missing property: {@link #placeOfAbsent}
@@ -81,7 +81,7 @@ public final class Options {
 
   /** Returns the location where a property is set, or where it would be added. */
   public Place placeOf(String name) {
-    return explicit(name).isPresent() ? facts.get(name).keyPlace() : placeOfAbsent;
+    return findExplicit(name).isPresent() ? facts.get(name).keyPlace() : placeOfAbsent;
   }
 
   public OptionCatalogue catalogue() {
@@ -94,7 +94,7 @@ public final class Options {
   }
 
   /** Returns a property only if it is set explicitly. */
-  public Optional<NodeOption> explicit(String name) {
+  public Optional<NodeOption> findExplicit(String name) {
     NodeOption fact = facts.get(name);
     return fact != null && fact.isWritten() ? Optional.of(fact) : Optional.empty();
   }
@@ -102,8 +102,8 @@ public final class Options {
   /** Returns the first of the given properties that is set explicitly. */
   public Optional<NodeOption> firstExplicit(List<String> names) {
     for (String name : names) {
-      if (explicit(name).isPresent()) {
-        return explicit(name);
+      if (findExplicit(name).isPresent()) {
+        return findExplicit(name);
       }
     }
     return Optional.empty();
@@ -118,7 +118,7 @@ public final class Options {
    * Returns whether a property is definitely not set explicitly; false if any source is unknown.
    */
   public boolean lacks(String name) {
-    return complete && explicit(name).isEmpty();
+    return complete && findExplicit(name).isEmpty();
   }
 
   /**
@@ -130,12 +130,12 @@ public final class Options {
     if (fact != null) {
       return Optional.of(fact);
     }
-    return complete ? byDefault(name) : Optional.empty();
+    return complete ? kafkaDefault(name) : Optional.empty();
   }
 
-  private Optional<NodeOption> byDefault(String name) {
+  private Optional<NodeOption> kafkaDefault(String name) {
     return catalogue
-        .broker(name)
+        .findBrokerProperty(name)
         .flatMap(KafkaOption::defaultValue)
         .map(value -> NodeOption.ofDefault(name, value, placeOfAbsent, OptionOrigin.KAFKA));
   }
@@ -160,7 +160,7 @@ public final class Options {
   }
 
   /** Returns whether a listener is the inter-broker listener; false if unknown. */
-  public boolean isBetweenBrokers(String listener) {
+  public boolean isInterBrokerListener(String listener) {
     return interBrokerListener().equals(Optional.of(listener));
   }
 
@@ -183,7 +183,7 @@ public final class Options {
    * Returns a broker config with the known values, assuming Kafka's defaults for all other
    * properties.
    */
-  public BrokerConfig assumed() {
+  public BrokerConfig toBrokerConfigWithDefaults() {
     Map<String, String> known = new LinkedHashMap<>();
     facts.forEach((name, fact) -> fact.value().ifPresent(value -> known.put(name, value)));
     return new BrokerConfig(known, catalogue);
@@ -203,11 +203,11 @@ public final class Options {
   /** Returns a property's trimmed list items with defaults applied, or empty if unknown. */
   public Optional<List<String>> list(String name) {
     Optional<String> text = value(name);
-    return text.isPresent() ? Optional.of(items(text.get())) : Optional.empty();
+    return text.isPresent() ? Optional.of(splitCommaList(text.get())) : Optional.empty();
   }
 
   /** Splits a comma-separated list and trims each item, as Kafka does. */
-  static List<String> items(String text) {
+  static List<String> splitCommaList(String text) {
     List<String> items = new ArrayList<>();
     for (String item : CommaList.split(text)) {
       String trimmed = item.trim();

@@ -50,17 +50,17 @@ final class OptionsBuilder {
   }
 
   /** Adds the entries of a properties file. */
-  void file(Properties file, OptionOrigin origin) {
+  void addPropertiesFile(Properties file, OptionOrigin origin) {
     boolean hasEnvProvider = hasEnvProvider(file);
     for (Entry entry : file.entries()) {
       if (entry.name().indexOf('\0') >= 0) {
         complete = false;
         continue;
       }
-      Optional<Variable> variable = Placeholders.variable(entry.value(), environment);
+      Optional<Variable> variable = Placeholders.findReferencedVariable(entry.value(), environment);
       put(new NodeOption(
           entry.name(),
-          text(ShellText.ofRaw(entry.value()), hasEnvProvider),
+          resolvePlaceholders(ShellText.ofRaw(entry.value()), hasEnvProvider),
           entry.value().replace(ConfigFile.UNKNOWN_PART, "<unknown>"),
           entry.place(),
           variable.isPresent() ? variable.get().valuePlace() : entry.place(),
@@ -71,14 +71,15 @@ final class OptionsBuilder {
 
   private static boolean hasEnvProvider(Properties file) {
     for (Entry entry : file.entries()) {
-      if (entry.name().equals(PROVIDERS) && Options.items(entry.value()).contains("env")) {
+      if (entry.name().equals(PROVIDERS)
+          && Options.splitCommaList(entry.value()).contains("env")) {
         return true;
       }
     }
     return false;
   }
 
-  private ShellText text(ShellText text, boolean hasEnvProvider) {
+  private ShellText resolvePlaceholders(ShellText text, boolean hasEnvProvider) {
     String raw = text.raw();
     if (raw.indexOf('$') < 0 && !raw.contains("{{")) {
       return text;
@@ -86,7 +87,7 @@ final class OptionsBuilder {
     if (isMeant) {
       return Placeholders.resolveAsIntended(text, environment);
     }
-    boolean isResolved = Placeholders.in(raw).stream()
+    boolean isResolved = Placeholders.findReferences(raw).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
     return !isResolved
         ? text
@@ -119,18 +120,20 @@ final class OptionsBuilder {
   }
 
   /** Adds the {@code --override name=value} arguments of a command line. */
-  void overrides(List<LocatedWord> arguments) {
+  void addOverrides(List<LocatedWord> arguments) {
     for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i).displayName();
       LocatedWord pair = null;
       String text = "";
       if (word.equals("--override") && i + 1 < arguments.size()) {
         pair = arguments.get(++i);
-        text = pair.text().shown(ConfigFile.UNKNOWN_PART);
+        text = pair.text().renderWithPlaceholder(ConfigFile.UNKNOWN_PART);
       } else if (word.startsWith("--override=")) {
         pair = arguments.get(i);
-        text = pair.text().shown(ConfigFile.UNKNOWN_PART).substring("--override=".length());
-      } else if (arguments.get(i).known().isEmpty()) {
+        text = pair.text()
+            .renderWithPlaceholder(ConfigFile.UNKNOWN_PART)
+            .substring("--override=".length());
+      } else if (arguments.get(i).valueIfKnown().isEmpty()) {
         // An argument with an unknown value could override any property, so the configuration is
         // incomplete.
         complete = false;
@@ -140,12 +143,12 @@ final class OptionsBuilder {
         String value = text.substring(equals + 1);
         put(new NodeOption(
             text.substring(0, equals).trim(),
-            text(ShellText.ofRaw(value), false),
+            resolvePlaceholders(ShellText.ofRaw(value), false),
             value.replace(ConfigFile.UNKNOWN_PART, "<unknown>"),
             pair.place(),
             pair.place(),
             OptionOrigin.ARGUMENT,
-            Placeholders.variable(value, environment)));
+            Placeholders.findReferencedVariable(value, environment)));
       }
     }
   }
@@ -167,10 +170,11 @@ final class OptionsBuilder {
 
   void put(NodeOption fact) {
     ShellText text = fact.text();
-    if (isMeant && Placeholders.inAddress(fact.name(), text.raw()).isPresent()) {
-      text = Placeholders.resolveAsIntended(Placeholders.braced(text), environment);
+    if (isMeant
+        && Placeholders.findUnbracedReferenceInAddress(fact.name(), text.raw()).isPresent()) {
+      text = Placeholders.resolveAsIntended(Placeholders.addBraces(text), environment);
     }
-    text = namespace.isPresent() ? namespace.get().named(text) : text;
+    text = namespace.isPresent() ? namespace.get().fillInNamespace(text) : text;
     facts.put(fact.name(), text == fact.text() ? fact : fact.with(text));
   }
 

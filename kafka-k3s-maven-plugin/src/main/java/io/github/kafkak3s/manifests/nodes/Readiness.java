@@ -24,7 +24,7 @@ public final class Readiness {
    * Returns a probe that can pass only once there is a quorum, if any. A broker opens its listeners
    * only after registering with the controllers, whereas a controller listener opens immediately.
    */
-  public static Optional<Probe> waitsForQuorum(KafkaNode node) {
+  public static Optional<Probe> findProbeThatNeedsQuorum(KafkaNode node) {
     for (String field : PROBES) {
       Optional<Probe> probe = Probe.of(node.container(), field);
       if (node.isBroker() && probe.isPresent() && usesBrokerPort(node, probe.get())) {
@@ -39,7 +39,7 @@ public final class Readiness {
    * its voters, the Service publishes only ready pods, and the pod needs a quorum to become ready.
    */
   public static Optional<Service> deadlockedService(KafkaNode node, ClusterDns dns) {
-    if (node.voters().isEmpty() || waitsForQuorum(node).isEmpty()) {
+    if (node.voters().isEmpty() || findProbeThatNeedsQuorum(node).isEmpty()) {
       return Optional.empty();
     }
     for (Voter voter : node.voters().get().voters()) {
@@ -66,10 +66,10 @@ public final class Readiness {
     Optional<Integer> probed = probe.port(node.container());
     return probed.isPresent()
         ? probed.get() == port
-        : probe.command().stream().anyMatch(word -> names(word, port));
+        : probe.command().stream().anyMatch(word -> mentionsPort(word, port));
   }
 
-  private static boolean names(YamlScalar word, int port) {
+  private static boolean mentionsPort(YamlScalar word, int port) {
     return Pattern.compile("(?<![0-9])" + port + "(?![0-9])")
         .matcher(word.text())
         .find();

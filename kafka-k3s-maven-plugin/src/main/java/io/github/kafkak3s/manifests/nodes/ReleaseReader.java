@@ -37,20 +37,20 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
       KafkaRelease said = declared.get();
       KafkaRelease runs = image
           .tag()
-          .flatMap(image.kafka()::release)
-          .filter(tagged -> tagged.line().equals(said.line()))
+          .flatMap(image.kafkaImageFamily()::release)
+          .filter(tagged -> tagged.minorVersion().equals(said.minorVersion()))
           .orElse(said);
       return new ReleaseReader(runs, true);
     }
     KafkaRelease newest = KafkaReleases.newest();
-    String version = image.tag().map(ReleaseReader::version).orElse("");
-    if (image.kafka().isConfluent()) {
+    String version = image.tag().map(ReleaseReader::extractVersion).orElse("");
+    if (image.kafkaImageFamily().isConfluent()) {
       return ofConfluent(version, newest);
     }
     if (version.isEmpty() || !mayBeKafka(version)) {
       return new ReleaseReader(newest, false);
     }
-    return nearest(version, newest);
+    return findClosestRelease(version, newest);
   }
 
   /**
@@ -58,38 +58,38 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
    * known image.
    */
   boolean isGuess(ImageRef image) {
-    String version = image.tag().map(ReleaseReader::version).orElse("");
+    String version = image.tag().map(ReleaseReader::extractVersion).orElse("");
     return !isKnown
-        && (image.kafka().isKnown()
+        && (image.kafkaImageFamily().isKnown()
             ? version.isEmpty() && !image.isMutable()
             : !mayBeKafka(version));
   }
 
   /** Returns whether the image tag names a release older than the threshold. */
   static boolean isBefore(Threshold threshold, ImageRef image) {
-    String[] numbers = image.tag().map(ReleaseReader::version).orElse("").split("[.]");
-    int line = numbers.length < 2 ? -1 : Digits.number(numbers[1], 3);
+    String[] numbers = image.tag().map(ReleaseReader::extractVersion).orElse("").split("[.]");
+    int line = numbers.length < 2 ? -1 : Digits.parseOrMinusOne(numbers[1], 3);
     // Confluent Platform 7.6 is Kafka 3.6.
-    int tagged = major(numbers[0]);
-    int major = image.kafka().isConfluent() ? Math.max(0, tagged - 4) : tagged;
-    return tagged > 0 && line >= 0 && !threshold.isIn(major + "." + line);
+    int tagged = parseMajorVersion(numbers[0]);
+    int major = image.kafkaImageFamily().isConfluent() ? Math.max(0, tagged - 4) : tagged;
+    return tagged > 0 && line >= 0 && !threshold.appliesToVersion(major + "." + line);
   }
 
   private static ReleaseReader ofConfluent(String version, KafkaRelease newest) {
-    Optional<String> line = KafkaImage.CONFLUENT.kafkaLine(version);
+    Optional<String> line = KafkaImage.CONFLUENT.kafkaMinorVersion(version);
     if (line.isPresent()) {
-      return nearest(line.get(), newest);
+      return findClosestRelease(line.get(), newest);
     }
-    int major = major(version);
+    int major = parseMajorVersion(version);
     return major == 0 || major >= 8 ? new ReleaseReader(newest, false) : LAST_WITH_ZOOKEEPER;
   }
 
-  private static ReleaseReader nearest(String version, KafkaRelease newest) {
+  private static ReleaseReader findClosestRelease(String version, KafkaRelease newest) {
     Optional<KafkaRelease> exact = KafkaReleases.find(version);
     if (exact.isPresent()) {
       return new ReleaseReader(exact.get(), true);
     }
-    int major = major(version);
+    int major = parseMajorVersion(version);
     if (major > 0 && major < 3) {
       return LAST_WITH_ZOOKEEPER;
     }
@@ -97,7 +97,8 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
     return new ReleaseReader(
         nearest,
         nearest.isKnown()
-            && (version.equals(nearest.line()) || version.startsWith(nearest.line() + ".")));
+            && (version.equals(nearest.minorVersion())
+                || version.startsWith(nearest.minorVersion() + ".")));
   }
 
   /**
@@ -105,19 +106,19 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
    * versioning scheme, so other numbers are ignored.
    */
   private static boolean mayBeKafka(String version) {
-    int major = major(version);
+    int major = parseMajorVersion(version);
     return major >= 1 && major <= 4 && version.indexOf('.') > 0;
   }
 
-  private static int major(String version) {
-    return Math.max(0, Digits.number(version.split("[.]", 2)[0], 3));
+  private static int parseMajorVersion(String version) {
+    return Math.max(0, Digits.parseOrMinusOne(version.split("[.]", 2)[0], 3));
   }
 
   /**
    * Extracts the version from a tag: 3.7.0 from {@code v3.7.0-alpine}, or 3.9.0 from
    * {@code 2.13-3.9.0}.
    */
-  private static String version(String tag) {
+  private static String extractVersion(String tag) {
     Matcher named = NAMED_VERSION.matcher(tag);
     if (named.find()) {
       return named.group(1);

@@ -28,7 +28,7 @@ public record RequiredFile(String path, Variable by) {
     if (node.image().mapsAllKafkaVariables()) {
       jaasFile(node).ifPresent(files::add);
       if (node.isStartedByImage()) {
-        stores(node.environment(), files);
+        addSslStoreFiles(node.environment(), files);
       }
     }
     return List.copyOf(files);
@@ -52,7 +52,7 @@ public record RequiredFile(String path, Variable by) {
     return Optional.empty();
   }
 
-  private static void stores(Environment environment, List<RequiredFile> files) {
+  private static void addSslStoreFiles(Environment environment, List<RequiredFile> files) {
     boolean isSsl = environment.text("KAFKA_ADVERTISED_LISTENERS").orElse("").contains("SSL://");
     if (!isSsl || !environment.lacks("KAFKA_SSL_KEYSTORE_LOCATION")) {
       return;

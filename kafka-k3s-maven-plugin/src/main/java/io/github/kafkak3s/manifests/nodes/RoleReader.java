@@ -27,27 +27,28 @@ final class RoleReader {
    * {@code KAFKA_ROLE}, or the workload and container names.
    */
   static Set<Role> readCustomImage(Options options, ResolvedPod node) {
-    Set<Role> roles = written(options);
+    Set<Role> roles = configuredRoles(options);
     for (Variable variable : node.main().environment().all()) {
       if (roles.isEmpty() && variable.name().matches(".*ROLES?")) {
-        roles = in(variable.value().orElse(""));
+        roles = parseRoles(variable.value().orElse(""));
       }
     }
     return roles.isEmpty()
-        ? in(node.pod().workload().object().name() + " " + node.container().name())
+        ? parseRoles(
+            node.pod().workload().object().name() + " " + node.container().name())
         : roles;
   }
 
-  private static Set<Role> written(Options options) {
-    return in(
+  private static Set<Role> configuredRoles(Options options) {
+    return parseRoles(
         options.withImageDefaults("process.roles").flatMap(NodeOption::value).orElse(""));
   }
 
-  private static Set<Role> in(String text) {
+  private static Set<Role> parseRoles(String text) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     for (String word : NOT_LETTERS.split(text.toLowerCase(Locale.ROOT))) {
       for (Role role : Role.values()) {
-        if (word.equals(role.word()) || word.equals(role.word() + "s")) {
+        if (word.equals(role.configValue()) || word.equals(role.configValue() + "s")) {
           roles.add(role);
         }
       }
@@ -60,9 +61,9 @@ final class RoleReader {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     Optional<NodeOption> written = options.withImageDefaults("process.roles");
     if (written.isPresent()) {
-      List<String> words = Options.items(written.get().value().orElse(""));
+      List<String> words = Options.splitCommaList(written.get().value().orElse(""));
       for (Role role : Role.values()) {
-        if (words.contains(role.word())) {
+        if (words.contains(role.configValue())) {
           roles.add(role);
         }
       }
@@ -72,7 +73,7 @@ final class RoleReader {
       return Set.of();
     }
     Optional<String> voters =
-        options.explicit("controller.quorum.voters").flatMap(NodeOption::value);
+        options.findExplicit("controller.quorum.voters").flatMap(NodeOption::value);
     boolean votes = voters.flatMap(Voter::parseAll).orElse(List.of()).stream()
         .anyMatch(voter -> nodeId.filter(id -> id == voter.id()).isPresent()
             || voter.host().equals(podName)

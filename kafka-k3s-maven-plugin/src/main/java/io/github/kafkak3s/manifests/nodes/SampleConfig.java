@@ -27,10 +27,10 @@ final class SampleConfig {
    * Returns the known properties of the file at a path. Returns an empty map unless the file is a
    * sample of a public image and no mount or script can have changed it.
    */
-  static Map<String, String> at(
+  static Map<String, String> propertiesAt(
       String path, Container container, ProcessLaunch launch, OptionCatalogue catalogue) {
     Matcher sample = PATH.matcher(path);
-    boolean isPublic = container.image().kafka().isApache()
+    boolean isPublic = container.image().kafkaImageFamily().isApache()
         || container.image().shortRepository().equals("strimzi/kafka");
     if (!isPublic
         || !sample.matches()
@@ -39,7 +39,8 @@ final class SampleConfig {
       return Map.of();
     }
     // Up to Kafka 3.9, the samples outside config/kraft are for ZooKeeper mode.
-    if (sample.group(2) == null && catalogue.broker("zookeeper.connect").isPresent()) {
+    if (sample.group(2) == null
+        && catalogue.findBrokerProperty("zookeeper.connect").isPresent()) {
       return Map.of("log.dirs", "/tmp/kafka-logs");
     }
     return switch (sample.group(3)) {

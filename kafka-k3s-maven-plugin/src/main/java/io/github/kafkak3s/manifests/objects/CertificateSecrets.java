@@ -14,7 +14,7 @@ public final class CertificateSecrets {
    * creates.
    */
   public static Set<String> ofNodes(Collection<Workload> workloads) {
-    return names(workloads, volume -> volume.equals("tls"));
+    return secretNamesOfVolumes(workloads, volume -> volume.equals("tls"));
   }
 
   /**
@@ -22,12 +22,13 @@ public final class CertificateSecrets {
    * externally.
    */
   public static Set<String> ofListeners(Collection<Workload> workloads) {
-    Set<String> names = names(workloads, volume -> volume.startsWith("tls-"));
+    Set<String> names = secretNamesOfVolumes(workloads, volume -> volume.startsWith("tls-"));
     names.removeAll(ofNodes(workloads));
     return names;
   }
 
-  private static Set<String> names(Collection<Workload> workloads, Predicate<String> volumes) {
+  private static Set<String> secretNamesOfVolumes(
+      Collection<Workload> workloads, Predicate<String> volumes) {
     Set<String> names = new TreeSet<>();
     for (Workload workload : workloads) {
       workload.volumes().stream()

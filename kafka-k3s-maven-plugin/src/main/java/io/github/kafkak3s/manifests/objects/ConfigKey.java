@@ -43,7 +43,8 @@ public record ConfigKey(
       K8sObject object, String field, boolean isBase64, Map<String, ConfigKey> held) {
     for (YamlMap.Entry entry : object.node().entriesAt(field)) {
       if (entry.value() instanceof YamlScalar scalar) {
-        Optional<String> text = isBase64 ? decoded(scalar.textAt()) : Optional.of(scalar.textAt());
+        Optional<String> text =
+            isBase64 ? decodeBase64Text(scalar.textAt()) : Optional.of(scalar.textAt());
         String key = entry.name();
         held.put(
             key,
@@ -52,7 +53,7 @@ public record ConfigKey(
     }
   }
 
-  private static Optional<String> decoded(String text) {
+  private static Optional<String> decodeBase64Text(String text) {
     String written = text.replace("\n", "").replace("\r", "");
     try {
       // Executables and keystores have a NUL byte near the start; text files do not.

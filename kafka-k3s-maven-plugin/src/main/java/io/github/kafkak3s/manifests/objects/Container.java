@@ -101,11 +101,11 @@ public record Container(
   }
 
   /** Returns the entries of {@code command}, {@code args} or a hook's command, as written. */
-  public List<YamlScalar> words(String... field) {
-    return words(node.itemsAt(field));
+  public List<YamlScalar> commandWords(String... field) {
+    return commandWords(node.itemsAt(field));
   }
 
-  static List<YamlScalar> words(List<YamlNode> items) {
+  static List<YamlScalar> commandWords(List<YamlNode> items) {
     List<YamlScalar> words = new ArrayList<>();
     for (YamlNode item : items) {
       if (item instanceof YamlScalar word) {
@@ -117,8 +117,8 @@ public record Container(
 
   /** Returns the entries of {@code command} and {@code args}, in this order. */
   public List<YamlScalar> commandLine() {
-    List<YamlScalar> words = new ArrayList<>(words("command"));
-    words.addAll(words("args"));
+    List<YamlScalar> words = new ArrayList<>(commandWords("command"));
+    words.addAll(commandWords("args"));
     return List.copyOf(words);
   }
 

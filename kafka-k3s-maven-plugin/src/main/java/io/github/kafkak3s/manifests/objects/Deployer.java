@@ -35,11 +35,11 @@ public record Deployer(K8sObject object, String path, Map<String, YamlMap.Entry>
 
   private static Deployer of(K8sObject object, String path, YamlNode overrides) {
     return new Deployer(
-        object, normalized(path), overrides instanceof YamlMap map ? map.byName() : Map.of());
+        object, normalizePath(path), overrides instanceof YamlMap map ? map.byName() : Map.of());
   }
 
   /** Removes {@code .}, {@code ..} and empty segments from a path. */
-  public static String normalized(String path) {
+  public static String normalizePath(String path) {
     return Stream.of(path.split("/"))
         .filter(segment -> !segment.matches("\\.{0,2}"))
         .collect(Collectors.joining("/"));
@@ -50,7 +50,7 @@ public record Deployer(K8sObject object, String path, Map<String, YamlMap.Entry>
    * repository is unknown, so either path may have additional leading segments.
    */
   public boolean mayPointTo(String directory) {
-    String other = normalized(directory);
+    String other = normalizePath(directory);
     return path.equals(other)
         || !path.isEmpty()
             && !other.isEmpty()

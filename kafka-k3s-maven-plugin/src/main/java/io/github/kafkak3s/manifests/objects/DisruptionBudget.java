@@ -35,7 +35,7 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
    *
    * @param pods the number of pods that the budget selects
    */
-  public OptionalInt evictable(int pods) {
+  public OptionalInt maxEvictablePods(int pods) {
     if (!maxUnavailable().isEmpty()) {
       OptionalInt away = PodShare.of(maxUnavailable(), pods, true);
       return away.isEmpty() ? away : OptionalInt.of(Math.min(pods, away.getAsInt()));
@@ -46,7 +46,7 @@ public record DisruptionBudget(K8sObject object, Selector selector) {
   }
 
   /** Counts the pods of the given workloads that this budget selects. */
-  public int pods(List<Workload> workloads) {
+  public int countSelectedPods(List<Workload> workloads) {
     int pods = 0;
     for (Workload workload : workloads) {
       if (selector.selectsSinglePods()) {

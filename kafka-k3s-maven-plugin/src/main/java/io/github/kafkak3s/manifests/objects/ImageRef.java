@@ -42,13 +42,13 @@ public record ImageRef(
   }
 
   /** Returns the Kafka image family, which determines the startup behaviour. */
-  public KafkaImage kafka() {
+  public KafkaImage kafkaImageFamily() {
     return KafkaImage.of(repository);
   }
 
   /** Returns the shell behind {@code /bin/sh} in this image, or an empty string if unknown. */
   public String shell() {
-    return kafka().shell(tag.orElse(""));
+    return kafkaImageFamily().shell(tag.orElse(""));
   }
 
   /**

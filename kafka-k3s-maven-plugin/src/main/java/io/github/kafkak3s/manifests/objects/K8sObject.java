@@ -55,7 +55,7 @@ public final class K8sObject {
     this.namespace = node.textAt("metadata", "namespace");
   }
 
-  public K8sObject changed(YamlMap other) {
+  public K8sObject withYaml(YamlMap other) {
     return new K8sObject(other, written);
   }
 
@@ -161,13 +161,13 @@ public final class K8sObject {
   }
 
   public Map<String, String> labels() {
-    return texts(node.at("metadata", "labels"));
+    return toStringMap(node.at("metadata", "labels"));
   }
 
   /**
    * Converts a YAML map of scalars to strings, in order. Returns an empty map for any other node.
    */
-  public static Map<String, String> texts(YamlNode node) {
+  public static Map<String, String> toStringMap(YamlNode node) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
@@ -178,7 +178,7 @@ public final class K8sObject {
   }
 
   public Map<String, String> annotations() {
-    return texts(node.at("metadata", "annotations"));
+    return toStringMap(node.at("metadata", "annotations"));
   }
 
   /** Returns whether this is an Argo CD resource or has an Argo CD annotation. */

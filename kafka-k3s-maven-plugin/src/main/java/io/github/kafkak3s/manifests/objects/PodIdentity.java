@@ -34,7 +34,7 @@ public record PodIdentity(Workload workload, int index) {
     int dot = file.indexOf('.', workload.object().name().length());
     int end = dot < 0 ? file.length() : dot;
     String ordinal = file.substring(file.lastIndexOf('-', end) + 1, end);
-    int other = Digits.number(ordinal, 9) - workload.firstOrdinal();
+    int other = Digits.parseOrMinusOne(ordinal, 9) - workload.firstOrdinal();
     return other != index
         && other >= FIRST_PODS
         && other < workload.replicas()
@@ -67,7 +67,7 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   /** Returns the value of a downward API field, if it can be derived from the manifests. */
-  public Optional<String> field(String path) {
+  public Optional<String> downwardApiValue(String path) {
     return switch (path) {
       case "metadata.name" -> name();
       case "metadata.namespace" ->
@@ -77,9 +77,10 @@ public record PodIdentity(Workload workload, int index) {
         yield Optional.of(account.isEmpty() ? "default" : account);
       }
       default ->
-        bracketed(path, "metadata.labels")
+        extractBracketedKey(path, "metadata.labels")
             .map(this::label)
-            .orElseGet(() -> bracketed(path, "metadata.annotations").flatMap(this::annotation));
+            .orElseGet(
+                () -> extractBracketedKey(path, "metadata.annotations").flatMap(this::annotation));
     };
   }
 
@@ -97,7 +98,7 @@ public record PodIdentity(Workload workload, int index) {
     boolean isOfKubernetes =
         key.startsWith("apps.kubernetes.io/") || key.startsWith("statefulset.kubernetes.io/");
     String written = workload.podLabels().getOrDefault(key, "");
-    return isOfKubernetes && written.isEmpty() ? Optional.of("") : text(written);
+    return isOfKubernetes && written.isEmpty() ? Optional.of("") : nonEmptyText(written);
   }
 
   /**
@@ -105,17 +106,18 @@ public record PodIdentity(Workload workload, int index) {
    * yields an empty string.
    */
   private Optional<String> annotation(String key) {
-    Optional<String> written = text(workload.template().textAt("metadata", "annotations", key));
+    Optional<String> written =
+        nonEmptyText(workload.template().textAt("metadata", "annotations", key));
     boolean isLabel = key.equals(INDEX_LABEL) || key.equals(NAME_LABEL);
     return written.isEmpty() && isLabel ? Optional.of("") : written;
   }
 
-  private static Optional<String> text(String text) {
+  private static Optional<String> nonEmptyText(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
   /** Extracts the key from a path such as {@code metadata.labels['key']}. */
-  private static Optional<String> bracketed(String path, String map) {
+  private static Optional<String> extractBracketedKey(String path, String map) {
     boolean fits = path.startsWith(map + "['") && path.endsWith("']");
     return fits
         ? Optional.of(path.substring(map.length() + 2, path.length() - 2))

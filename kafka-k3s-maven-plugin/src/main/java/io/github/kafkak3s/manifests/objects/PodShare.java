@@ -19,8 +19,8 @@ public final class PodShare {
    */
   public static OptionalInt of(String text, int pods, boolean isRoundedUp) {
     boolean isPercentage = text.endsWith("%");
-    int number =
-        Digits.number(isPercentage ? text.substring(0, text.length() - 1) : text, MAX_DIGITS);
+    int number = Digits.parseOrMinusOne(
+        isPercentage ? text.substring(0, text.length() - 1) : text, MAX_DIGITS);
     if (number < 0) {
       return OptionalInt.empty();
     }

@@ -9,8 +9,8 @@ public final class Ports {
   private Ports() {}
 
   /** Parses a port number. Returns 0 if the text is not a valid port. */
-  public static int number(String text) {
-    int number = Digits.number(text, 5);
+  public static int parsePort(String text) {
+    int number = Digits.parseOrMinusOne(text, 5);
     return number >= 0 && number <= 65535 ? number : 0;
   }
 
@@ -19,7 +19,7 @@ public final class Ports {
    * no container has a port with that name.
    */
   public static Optional<Integer> resolve(Workload workload, String numberOrName) {
-    int number = number(numberOrName);
+    int number = parsePort(numberOrName);
     if (number > 0) {
       return Optional.of(number);
     }
@@ -33,13 +33,13 @@ public final class Ports {
   }
 
   public static Optional<Integer> resolve(Container container, String numberOrName) {
-    int number = number(numberOrName);
+    int number = parsePort(numberOrName);
     if (number > 0) {
       return Optional.of(number);
     }
     for (YamlNode port : container.node().itemsAt("ports")) {
       if (!numberOrName.isEmpty() && port.textAt("name").equals(numberOrName)) {
-        int found = number(port.textAt("containerPort"));
+        int found = parsePort(port.textAt("containerPort"));
         return found > 0 ? Optional.of(found) : Optional.empty();
       }
     }

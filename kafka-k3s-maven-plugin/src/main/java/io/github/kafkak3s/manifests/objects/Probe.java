@@ -46,7 +46,7 @@ public record Probe(String field, YamlMap node, Place place) {
 
   /** Returns the command of an exec probe, or an empty list for other probes. */
   public List<YamlScalar> command() {
-    return Container.words(node.itemsAt("exec", "command"));
+    return Container.commandWords(node.itemsAt("exec", "command"));
   }
 
   /** Returns whether this is an exec probe. */
@@ -55,15 +55,15 @@ public record Probe(String field, YamlMap node, Place place) {
   }
 
   /** Returns a numeric field of the probe, or the Kubernetes default if the field is 0 or unset. */
-  public int number(String name) {
-    int number = Digits.number(node.textAt(name), 7);
+  public int numericField(String name) {
+    int number = Digits.parseOrMinusOne(node.textAt(name), 7);
     return number <= 0 ? DEFAULTS.getOrDefault(name, 0) : number;
   }
 
   /** Returns the seconds from container start until the probe reaches its failure threshold. */
   public int budgetSeconds() {
-    return number("initialDelaySeconds")
-        + (number("failureThreshold") - 1) * number("periodSeconds");
+    return numericField("initialDelaySeconds")
+        + (numericField("failureThreshold") - 1) * numericField("periodSeconds");
   }
 
   /**
@@ -80,7 +80,7 @@ public record Probe(String field, YamlMap node, Place place) {
     }
     for (String name :
         List.of("initialDelaySeconds", "periodSeconds", "timeoutSeconds", "failureThreshold")) {
-      behaviour.put(name, Integer.toString(number(name)));
+      behaviour.put(name, Integer.toString(numericField(name)));
     }
     return behaviour;
   }

@@ -54,20 +54,20 @@ public record Reference(
   public static List<Reference> of(Workload workload) {
     List<Reference> references = new ArrayList<>();
     Collector collector = new Collector(references);
-    workload.volumes().forEach(collector::volume);
-    collector.pod(workload.podSpec());
+    workload.volumes().forEach(collector::addVolumeReferences);
+    collector.addPodReferences(workload.podSpec());
     for (Container container : workload.allContainers()) {
-      collector.container(container);
+      collector.addContainerReferences(container);
     }
     for (YamlNode claim : workload.claimTemplates()) {
-      collector.field(
+      collector.addFieldReference(
           Use.STORAGE_CLASS,
           "the claim template " + claim.textAt("metadata", "name"),
           "StorageClass",
           claim.at("spec"),
           "storageClassName");
     }
-    collector.field(
+    collector.addFieldReference(
         Use.PEERS, "serviceName", "Service", workload.object().node().at("spec"), "serviceName");
     return List.copyOf(references);
   }
@@ -75,32 +75,35 @@ public record Reference(
   /** Returns the objects that pod volumes refer to. */
   public static List<Reference> ofVolumes(Iterable<? extends YamlNode> volumes) {
     List<Reference> references = new ArrayList<>();
-    volumes.forEach(new Collector(references)::volume);
+    volumes.forEach(new Collector(references)::addVolumeReferences);
     return List.copyOf(references);
   }
 
   private record Collector(List<Reference> found) {
-    void pod(YamlMap spec) {
+    void addPodReferences(YamlMap spec) {
       for (YamlNode secret : spec.itemsAt("imagePullSecrets")) {
         add(Use.IMAGE_PULL, "imagePullSecrets", "Secret", secret.textAt("name"), "", false, secret);
       }
-      field(Use.ACCOUNT, "serviceAccountName", "ServiceAccount", spec, "serviceAccountName");
-      field(Use.PRIORITY, "priorityClassName", "PriorityClass", spec, "priorityClassName");
+      addFieldReference(
+          Use.ACCOUNT, "serviceAccountName", "ServiceAccount", spec, "serviceAccountName");
+      addFieldReference(
+          Use.PRIORITY, "priorityClassName", "PriorityClass", spec, "priorityClassName");
     }
 
-    void volume(YamlNode volume) {
+    void addVolumeReferences(YamlNode volume) {
       String by = "the volume " + volume.textAt("name");
-      files(by, volume, "ConfigMap", volume.at("configMap"), "name");
-      files(by, volume, "Secret", volume.at("secret"), "secretName");
+      addFileReferences(by, volume, "ConfigMap", volume.at("configMap"), "name");
+      addFileReferences(by, volume, "Secret", volume.at("secret"), "secretName");
       for (YamlNode source : volume.itemsAt("projected", "sources")) {
-        files(by, volume, "ConfigMap", source.at("configMap"), "name");
-        files(by, volume, "Secret", source.at("secret"), "name");
+        addFileReferences(by, volume, "ConfigMap", source.at("configMap"), "name");
+        addFileReferences(by, volume, "Secret", source.at("secret"), "name");
       }
       String claim = volume.textAt("persistentVolumeClaim", "claimName");
       add(Use.CLAIM, by, "PersistentVolumeClaim", claim, "", false, volume);
     }
 
-    private void files(String by, YamlNode volume, String kind, YamlNode source, String nameField) {
+    private void addFileReferences(
+        String by, YamlNode volume, String kind, YamlNode source, String nameField) {
       if (source == null) {
         return;
       }
@@ -112,19 +115,21 @@ public record Reference(
       }
     }
 
-    void container(Container container) {
+    void addContainerReferences(Container container) {
       for (YamlNode source : container.node().itemsAt("envFrom")) {
-        variables("envFrom", "ConfigMap", source.at("configMapRef"), source);
-        variables("envFrom", "Secret", source.at("secretRef"), source);
+        addVariableReference("envFrom", "ConfigMap", source.at("configMapRef"), source);
+        addVariableReference("envFrom", "Secret", source.at("secretRef"), source);
       }
       for (Container.EnvEntry entry : container.env()) {
         String by = "the variable " + entry.name();
-        variables(by, "ConfigMap", entry.node().at("valueFrom", "configMapKeyRef"), entry.node());
-        variables(by, "Secret", entry.node().at("valueFrom", "secretKeyRef"), entry.node());
+        addVariableReference(
+            by, "ConfigMap", entry.node().at("valueFrom", "configMapKeyRef"), entry.node());
+        addVariableReference(
+            by, "Secret", entry.node().at("valueFrom", "secretKeyRef"), entry.node());
       }
     }
 
-    private void variables(String by, String kind, YamlNode reference, YamlNode entry) {
+    private void addVariableReference(String by, String kind, YamlNode reference, YamlNode entry) {
       if (reference != null) {
         boolean isOptional = reference.textAt("optional").equals("true");
         String key = reference.textAt("key");
@@ -132,7 +137,7 @@ public record Reference(
       }
     }
 
-    void field(Use use, String by, String kind, YamlNode parent, String field) {
+    void addFieldReference(Use use, String by, String kind, YamlNode parent, String field) {
       if (parent instanceof YamlMap map && map.byName().containsKey(field)) {
         add(use, by, kind, map.textAt(field), "", false, map.byName().get(field).key());
       }

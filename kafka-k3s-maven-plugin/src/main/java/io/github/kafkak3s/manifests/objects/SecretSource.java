@@ -36,20 +36,21 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
   public static List<SecretSource> of(K8sObject object) {
     YamlNode node = object.node();
     return switch (object.kind()) {
-      case "Secret" -> one(object, object.name(), ofSecret(node));
+      case "Secret" -> singleSecret(object, object.name(), ofSecret(node));
       case SEALED ->
-        one(
+        singleSecret(
             object,
             object.name(),
             keys(node.at("spec", "encryptedData"), node.at("spec", "template", "data")));
-      case EXTERNAL -> List.of(external(object));
+      case EXTERNAL -> List.of(fromExternalSecret(object));
       case CERTIFICATE ->
         object.group().equals("cert-manager.io")
-            ? one(object, node.textAt("spec", "secretName"), ofCertificate(object))
+            ? singleSecret(object, node.textAt("spec", "secretName"), ofCertificate(object))
             : List.of();
-      case "SopsSecret" -> several(object, "secretTemplates", "name", SecretSource::ofSecret);
+      case "SopsSecret" ->
+        secretsFromList(object, "secretTemplates", "name", SecretSource::ofSecret);
       case "SecretProviderClass" ->
-        several(object, "secretObjects", "secretName", secret -> {
+        secretsFromList(object, "secretObjects", "secretName", secret -> {
           Set<String> keys = new LinkedHashSet<>();
           secret.itemsAt("data").forEach(item -> keys.add(item.textAt("key")));
           return keys;
@@ -58,19 +59,19 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
     };
   }
 
-  private static List<SecretSource> one(K8sObject object, String name, Set<String> keys) {
+  private static List<SecretSource> singleSecret(K8sObject object, String name, Set<String> keys) {
     return List.of(new SecretSource(
         object, name, object.isFilledInCluster() ? Optional.empty() : Optional.of(keys)));
   }
 
-  private static List<SecretSource> several(
+  private static List<SecretSource> secretsFromList(
       K8sObject object, String list, String name, Function<YamlNode, Set<String>> keys) {
     return object.node().itemsAt("spec", list).stream()
         .map(each -> new SecretSource(object, each.textAt(name), Optional.of(keys.apply(each))))
         .toList();
   }
 
-  private static SecretSource external(K8sObject object) {
+  private static SecretSource fromExternalSecret(K8sObject object) {
     String target = object.node().textAt("spec", "target", "name");
     String name = target.isEmpty() ? object.name() : target;
     Set<String> keys = new LinkedHashSet<>();
@@ -110,8 +111,8 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
   }
 
   private static Set<String> keys(YamlNode map, YamlNode other) {
-    Set<String> keys = new LinkedHashSet<>(K8sObject.texts(map).keySet());
-    keys.addAll(K8sObject.texts(other).keySet());
+    Set<String> keys = new LinkedHashSet<>(K8sObject.toStringMap(map).keySet());
+    keys.addAll(K8sObject.toStringMap(other).keySet());
     return keys;
   }
 

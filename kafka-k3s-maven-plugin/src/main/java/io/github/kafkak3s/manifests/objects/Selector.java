@@ -33,13 +33,14 @@ public final class Selector {
 
   /** Reads the plain map of labels of a Service. */
   public static Selector ofLabels(YamlNode node) {
-    return new Selector(K8sObject.texts(node), List.of());
+    return new Selector(K8sObject.toStringMap(node), List.of());
   }
 
   /** Reads a LabelSelector. A missing selector matches everything. */
   public static Selector of(YamlNode node) {
     return node instanceof YamlMap map
-        ? new Selector(K8sObject.texts(map.at("matchLabels")), map.itemsAt("matchExpressions"))
+        ? new Selector(
+            K8sObject.toStringMap(map.at("matchLabels")), map.itemsAt("matchExpressions"))
         : new Selector(Map.of(), List.of());
   }
 
@@ -61,14 +62,14 @@ public final class Selector {
   /** Returns whether the given labels satisfy this selector. */
   public boolean matches(Map<String, String> given) {
     for (YamlNode expression : expressions) {
-      if (!holds(expression, given)) {
+      if (!matchesExpression(expression, given)) {
         return false;
       }
     }
     return given.entrySet().containsAll(labels.entrySet());
   }
 
-  private static boolean holds(YamlNode expression, Map<String, String> given) {
+  private static boolean matchesExpression(YamlNode expression, Map<String, String> given) {
     String value = given.get(expression.textAt("key"));
     boolean isListed = value != null
         && expression.itemsAt("values").stream()

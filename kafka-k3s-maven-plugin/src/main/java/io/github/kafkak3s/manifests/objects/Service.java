@@ -33,7 +33,7 @@ public record Service(K8sObject object, Selector selector, List<Port> ports) {
       String written = entry.textAt("targetPort");
       String port = entry.textAt("port");
       String target = written.isEmpty() || written.equals("0") ? port : written;
-      ports.add(new Port(entry.textAt("name"), Ports.number(port), target, entry));
+      ports.add(new Port(entry.textAt("name"), Ports.parsePort(port), target, entry));
     }
     return new Service(
         object, Selector.ofLabels(object.node().at("spec", "selector")), List.copyOf(ports));

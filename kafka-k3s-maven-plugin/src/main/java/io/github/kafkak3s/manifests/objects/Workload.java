@@ -55,9 +55,9 @@ public record Workload(
     return Optional.of(new Workload(
         object,
         template,
-        number(replicas, 1),
-        number(node.textAt("spec", "ordinals", "start"), 0),
-        K8sObject.texts(template.at("metadata", "labels")),
+        parseNumberOrDefault(replicas, 1),
+        parseNumberOrDefault(node.textAt("spec", "ordinals", "start"), 0),
+        K8sObject.toStringMap(template.at("metadata", "labels")),
         containers(template, "initContainers"),
         containers(template, "containers")));
   }
@@ -79,8 +79,8 @@ public record Workload(
     return template.mapsAt("spec", field).stream().map(Container::of).toList();
   }
 
-  private static int number(String text, int otherwise) {
-    int number = Digits.number(text, 6);
+  private static int parseNumberOrDefault(String text, int otherwise) {
+    int number = Digits.parseOrMinusOne(text, 6);
     return number < 0 ? otherwise : number;
   }
 
@@ -195,7 +195,7 @@ public record Workload(
   public List<YamlMap> volumes() {
     List<YamlMap> volumes = new ArrayList<>();
     for (YamlNode volume : podSpec().itemsAt("volumes")) {
-      if (volume instanceof YamlMap map && claim(map.textAt("name")).isEmpty()) {
+      if (volume instanceof YamlMap map && findClaimTemplate(map.textAt("name")).isEmpty()) {
         volumes.add(map);
       }
     }
@@ -206,7 +206,7 @@ public record Workload(
     for (YamlNode volume : podSpec().itemsAt("volumes")) {
       if (volume instanceof YamlMap map && map.textAt("name").equals(name)) {
         // A volume claim template replaces a volume of the same name.
-        return claim(name).isPresent() ? Optional.empty() : Optional.of(map);
+        return findClaimTemplate(name).isPresent() ? Optional.empty() : Optional.of(map);
       }
     }
     return Optional.empty();
@@ -242,7 +242,7 @@ public record Workload(
   }
 
   /** Returns the volume claim template with the given name, if any. */
-  public Optional<YamlMap> claim(String name) {
+  public Optional<YamlMap> findClaimTemplate(String name) {
     for (YamlNode claim : claimTemplates()) {
       if (claim instanceof YamlMap map && map.textAt("metadata", "name").equals(name)) {
         return Optional.of(map);

@@ -18,7 +18,7 @@ final class Arithmetic {
   private Arithmetic() {}
 
   /** Returns the names of the variables that an expression assigns, separated by spaces. */
-  static String assigned(String text) {
+  static String assignedVariableNames(String text) {
     StringJoiner names = new StringJoiner(" ");
     for (Matcher each = ASSIGNED.matcher(text); each.find(); ) {
       names.add(each.group(1) == null ? each.group(2) : each.group(1));
@@ -32,18 +32,18 @@ final class Arithmetic {
    * @param values maps a variable name to its raw text, or to null if the variable is unset
    * @throws ArithmeticException if the expression is unsupported or invalid
    */
-  static Long value(String text, UnaryOperator<String> values) {
+  static Long evaluate(String text, UnaryOperator<String> values) {
     String expression = text.replace("\"", "");
     for (int i = 0; i < MAX_DEPTH && expression.indexOf('(') >= 0; i++) {
       expression = PARENTHESES.matcher(expression).replaceAll(inner -> {
-        Long value = sum(inner.group(1), values);
+        Long value = evaluateTerms(inner.group(1), values);
         return " " + (value == null ? ShellText.ANY : value) + " ";
       });
     }
-    return sum(expression, values);
+    return evaluateTerms(expression, values);
   }
 
-  private static Long sum(String expression, UnaryOperator<String> values) {
+  private static Long evaluateTerms(String expression, UnaryOperator<String> values) {
     Matcher term = TERM.matcher(expression);
     boolean isKnown = true;
     long sum = 0;
@@ -57,7 +57,7 @@ final class Arithmetic {
       String operand = term.group(2);
       String raw = Cursor.isNameStart(operand.charAt(0)) ? values.apply(operand) : operand;
       isKnown &= raw == null || ShellText.isKnown(raw);
-      long value = number(raw);
+      long value = parseOperand(raw);
       switch (operator == null ? "+" : operator) {
         case "*" -> last = Math.multiplyExact(last, value);
         case "/" -> last /= value;
@@ -71,7 +71,7 @@ final class Arithmetic {
     return isKnown ? (Long) Math.addExact(sum, last) : null;
   }
 
-  private static long number(String raw) {
+  private static long parseOperand(String raw) {
     if (raw != null && !ShellText.isKnown(raw)) {
       // Treat an unknown operand as 1, not 0, so that dividing by it does not fail.
       return 1;

@@ -11,7 +11,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
 
   /** Runs a builtin. Returns false if the name is not a builtin. */
   boolean run(String name, List<ShellField> arguments, List<Assignment> declared) {
-    List<String> words = SimpleCommands.texts(arguments);
+    List<String> words = SimpleCommands.rawTextsOf(arguments);
     switch (name) {
       // The break and continue commands can be ignored, because the simulation already assumes that
       // the loop body may or may not run.
@@ -21,26 +21,26 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       case "wait", "kill", "jobs" -> run.state.status = ShellState.UNKNOWN;
       case "echo" -> new Printing(run).echo(arguments);
       case "printf" -> new Printing(run).printf(arguments);
-      case "test", "[" -> test(name, words);
+      case "test", "[" -> runTestBuiltin(name, words);
       case "export", "readonly", "local", "declare", "typeset" -> declare(name, words, declared);
       case "unset" -> unset(words);
       case "set" -> set(words, SimpleCommands.hasUnknownWordCount(arguments));
       case "shift" -> shift(words);
-      case "cd" -> cd(words);
-      case "exit" -> interpreter.exit(status(words), "it exits with a failure");
+      case "cd" -> changeDirectory(words);
+      case "exit" -> interpreter.exit(parseExitStatus(words), "it exits with a failure");
       case "return" -> leaveFunction(words);
-      case ".", "source" -> source(words);
+      case ".", "source" -> sourceFile(words);
       case "exec" -> launcher.exec(arguments);
-      case "command" -> command(arguments);
+      case "command" -> runCommandBuiltin(arguments);
       case "read", "getopts", "mapfile", "readarray" -> {
         run.unresolved("the variables that " + name + " sets");
-        run.forgetAll(String.join(" ", words));
+        run.markVariablesUnknown(String.join(" ", words));
         run.state.in = Content.LOST;
         run.state.status = ShellState.UNKNOWN;
       }
       case "let" -> {
         run.unresolved("an arithmetic command");
-        run.forgetAll(Arithmetic.assigned(String.join(" ", words)));
+        run.markVariablesUnknown(Arithmetic.assignedVariableNames(String.join(" ", words)));
         run.state.status = ShellState.UNKNOWN;
       }
       case "eval" -> run.skipCode(name);
@@ -51,7 +51,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     return true;
   }
 
-  private void command(List<ShellField> arguments) {
+  private void runCommandBuiltin(List<ShellField> arguments) {
     if (arguments.isEmpty() || arguments.get(0).raw().startsWith("-")) {
       run.write(Content.unknown(run.position()));
       run.state.status = ShellState.UNKNOWN;
@@ -64,14 +64,15 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     run.budget.leave();
   }
 
-  private void test(String name, List<String> words) {
+  private void runTestBuiltin(String name, List<String> words) {
     int end = words.size() - (name.equals("[") ? 1 : 0);
     if (end < 0 || end < words.size() && !words.get(end).equals("]")) {
       run.unresolved("[ without ]");
       run.state.status = ShellState.UNKNOWN;
       return;
     }
-    run.state.status = new Conditions(run, interpreter.expansion).status(words.subList(0, end));
+    run.state.status =
+        new Conditions(run, interpreter.expansion).evaluateExitStatus(words.subList(0, end));
   }
 
   private void declare(String command, List<String> words, List<Assignment> assignments) {
@@ -96,7 +97,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       String name = equals < 0 ? word : word.substring(0, equals);
       if (!Shell.isName(name)) {
         run.unresolved(command + " of an unknown name");
-        run.state.forget();
+        run.state.markAllUnknown();
         continue;
       }
       saveOuterValue(name, isLocal);
@@ -105,14 +106,14 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       } else if (isLocal) {
         // Shells differ in whether a new local variable inherits the outer value, so treat its
         // value as unknown.
-        run.forget(name);
+        run.markVariableUnknown(name);
       }
       names.add(name);
     }
     for (String name : names) {
       if (!flags.matches("[-rxga]*")) {
         run.unresolved(command + " " + flags);
-        run.forget(name);
+        run.markVariableUnknown(name);
       }
       if (exports) {
         run.state.variables.put(name, run.variable(name).with(Export.YES));
@@ -127,7 +128,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
   private void saveOuterValue(String name, boolean isLocal) {
     if (isLocal) {
       ShellVariable old = run.variable(name);
-      run.locals.putIfAbsent(name, run.state.certain ? old : old.forgotten());
+      run.locals.putIfAbsent(name, run.state.certain ? old : old.withUnknownValue());
     }
   }
 
@@ -140,7 +141,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         run.state.variables.put(word, ShellVariable.UNSET);
       } else if (!word.startsWith("-")) {
         run.unresolved("unset of an unknown name");
-        run.state.forget();
+        run.state.markAllUnknown();
       }
     }
   }
@@ -149,21 +150,21 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
    * Returns the argument of {@code exit} or {@code return}, or the last exit status if there is
    * none.
    */
-  private int status(List<String> words) {
+  private int parseExitStatus(List<String> words) {
     if (words.isEmpty()) {
       return run.state.status;
     }
-    int status = Digits.number(words.get(0), 9);
+    int status = Digits.parseOrMinusOne(words.get(0), 9);
     return status < 0 ? ShellState.UNKNOWN : status & 0xff;
   }
 
   private void leaveFunction(List<String> words) {
-    int status = status(words);
+    int status = parseExitStatus(words);
     if (interpreter.exits.returned == null) {
       interpreter.exit(status, "return");
     } else {
       run.state.status = status;
-      interpreter.leave(interpreter.exits.returned);
+      interpreter.endBranch(interpreter.exits.returned);
     }
   }
 
@@ -179,7 +180,9 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       }
       for (char letter : word.substring(1).toCharArray()) {
         if (letter == 'o' && ++i < words.size()) {
-          ShellFlags.letter(words.get(i)).chars().forEach(each -> run.state.set((char) each, on));
+          ShellFlags.letterForOption(words.get(i))
+              .chars()
+              .forEach(each -> run.state.set((char) each, on));
         } else {
           run.state.set(letter, on);
         }
@@ -194,18 +197,18 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     run.state.wordsUnknown |= !isOne;
   }
 
-  private void cd(List<String> words) {
+  private void changeDirectory(List<String> words) {
     String target = words.isEmpty() || words.get(0).equals("-") ? ShellText.ANY : words.get(0);
-    run.state.directory = run.path(target);
+    run.state.directory = run.resolvePath(target);
     run.assign("PWD", run.state.directory);
     run.expectsSuccess = true;
     run.state.status = ShellState.UNKNOWN;
   }
 
-  private void source(List<String> words) {
-    String path = run.path(words.isEmpty() ? ShellText.ANY : words.get(0));
-    Content content = run.file(path);
-    String functions = content == null ? ImageLibraries.functions(path) : "";
+  private void sourceFile(List<String> words) {
+    String path = run.resolvePath(words.isEmpty() ? ShellText.ANY : words.get(0));
+    Content content = run.fileContent(path);
+    String functions = content == null ? ImageLibraries.functionDefinitionsFor(path) : "";
     if (!functions.isEmpty()) {
       content = Content.of(LocatedText.at(run.position().place(), functions));
     }
@@ -216,12 +219,13 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
         run.unresolved(
             "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));
         run.write(Content.unknown(run.position()));
-        run.state.forget();
+        run.state.markAllUnknown();
       }
       run.state.status = ShellState.UNKNOWN;
       return;
     }
-    interpreter.source(
-        content.located(), words.size() > 1 ? words.subList(1, words.size()) : run.state.words);
+    interpreter.sourceFile(
+        content.toLocatedText(),
+        words.size() > 1 ? words.subList(1, words.size()) : run.state.words);
   }
 }

@@ -87,7 +87,7 @@ public record Command(
 
   /** Returns the base name of the program, which may be unknown. */
   public ShellText program() {
-    return ShellText.ofRaw(Programs.name(words.get(0).text().raw()));
+    return ShellText.ofRaw(Programs.baseName(words.get(0).text().raw()));
   }
 
   boolean isSameCall(Command other) {
@@ -96,7 +96,7 @@ public record Command(
 
   /** Returns the base name of the program, or an empty string if it is unknown. */
   public String name() {
-    return program().known().orElse("");
+    return program().valueIfKnown().orElse("");
   }
 
   /** Returns the arguments, without the program. */

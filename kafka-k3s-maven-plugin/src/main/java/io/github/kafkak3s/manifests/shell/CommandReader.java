@@ -37,16 +37,16 @@ final class CommandReader {
   }
 
   /** Parses a whole script. As in a real shell, the commands before a syntax error are kept. */
-  static Script script(String text) {
+  static Script parseScript(String text) {
     Cursor in = new Cursor(text);
     CommandReader reader = new CommandReader(in);
     List<Item> items = new ArrayList<>();
     try {
-      reader.items(items);
+      reader.parseItems(items);
       if (!in.atEnd()) {
-        throw in.problem("something unexpected");
+        throw in.syntaxError("something unexpected");
       }
-      reader.words.hereDocuments();
+      reader.words.readHereDocuments();
       return new Script(new Block(items), null, 0);
     } catch (SyntaxException problem) {
       return new Script(new Block(items), problem.getMessage(), problem.line);
@@ -54,18 +54,18 @@ final class CommandReader {
   }
 
   /** Parses commands up to a closing keyword or character, without consuming it. */
-  Block block() throws SyntaxException {
+  Block parseBlock() throws SyntaxException {
     List<Item> items = new ArrayList<>();
     in.enter();
-    items(items);
+    parseItems(items);
     in.leave();
     return new Block(items);
   }
 
-  private void items(List<Item> items) throws SyntaxException {
-    for (skipLines(); !isClosed(); skipLines()) {
+  private void parseItems(List<Item> items) throws SyntaxException {
+    for (skipLines(); !isAtEndOfBlock(); skipLines()) {
       int start = in.at;
-      Node node = andOr();
+      Node node = parseAndOrList();
       boolean background = false;
       in.skipBlanks();
       if (in.lookingAt(";") && !in.lookingAt(";;") && !in.lookingAt(";&")) {
@@ -74,9 +74,9 @@ final class CommandReader {
         in.tryConsume("&");
         background = true;
       } else if (in.peek() == '\n') {
-        newline();
-      } else if (!isClosed()) {
-        throw in.problem("something unexpected");
+        consumeNewline();
+      } else if (!isAtEndOfBlock()) {
+        throw in.syntaxError("something unexpected");
       }
       // If this command's text contains $?, record that the exit status of the previous command is
       // read. Later commands are not checked.
@@ -89,7 +89,7 @@ final class CommandReader {
     }
   }
 
-  private boolean isClosed() {
+  private boolean isAtEndOfBlock() {
     in.skipBlanks();
     char c = in.peek();
     if (c == Cursor.END || c == ')' || c == ';') {
@@ -104,7 +104,7 @@ final class CommandReader {
   }
 
   private boolean lookingAtWord(String word) {
-    return in.lookingAt(word) && Cursor.isMeta(in.raw(word.length()));
+    return in.lookingAt(word) && Cursor.isMetacharacter(in.peekRaw(word.length()));
   }
 
   private boolean tryConsumeWord(String word) {
@@ -114,34 +114,34 @@ final class CommandReader {
   private void expectWord(String word) throws SyntaxException {
     in.skipBlanks();
     if (!tryConsumeWord(word)) {
-      throw in.problem("no " + word);
+      throw in.syntaxError("no " + word);
     }
   }
 
-  private void newline() throws SyntaxException {
+  private void consumeNewline() throws SyntaxException {
     in.take();
-    words.hereDocuments();
+    words.readHereDocuments();
   }
 
   /** Skips blank lines and comments. */
   private void skipLines() throws SyntaxException {
     for (in.skipBlanks(); in.peek() == '\n'; in.skipBlanks()) {
-      newline();
+      consumeNewline();
     }
   }
 
-  private Node andOr() throws SyntaxException {
-    Node list = pipeline();
+  private Node parseAndOrList() throws SyntaxException {
+    Node list = parsePipeline();
     for (in.skipBlanks(); in.lookingAt("&&") || in.lookingAt("||"); in.skipBlanks()) {
       boolean isAnd = in.tryConsume("&&") || !in.tryConsume("||");
       skipLines();
-      Node next = pipeline();
+      Node next = parsePipeline();
       list = new Choice(list, isAnd ? next : null, isAnd ? null : next, true);
     }
     return list;
   }
 
-  private Node pipeline() throws SyntaxException {
+  private Node parsePipeline() throws SyntaxException {
     boolean negated = false;
     in.skipBlanks();
     while (tryConsumeWord("!")) {
@@ -150,7 +150,7 @@ final class CommandReader {
     }
     List<Node> stages = new ArrayList<>();
     while (true) {
-      Node stage = command();
+      Node stage = parseCommand();
       in.skipBlanks();
       stages.add(stage);
       if (in.lookingAt("||") || !in.tryConsume("|&") && !in.tryConsume("|")) {
@@ -160,76 +160,76 @@ final class CommandReader {
     }
   }
 
-  private Node command() throws SyntaxException {
+  private Node parseCommand() throws SyntaxException {
     in.skipBlanks();
     int line = in.line;
     in.enter();
-    Node compound = compound(line);
+    Node compound = parseCompoundCommand(line);
     in.leave();
     if (compound == null) {
-      return simple.command();
+      return simple.parseCommand();
     }
     if (compound instanceof FunctionDefinition) {
       return compound;
     }
     List<Redirect> redirects = new ArrayList<>();
-    for (Redirect next = simple.redirect(); next != null; next = simple.redirect()) {
+    for (Redirect next = simple.parseRedirect(); next != null; next = simple.parseRedirect()) {
       redirects.add(next);
     }
     return redirects.isEmpty() ? compound : new Redirected(compound, List.copyOf(redirects), line);
   }
 
   /** Parses a compound command or function definition. Returns null if a simple command follows. */
-  private Node compound(int line) throws SyntaxException {
+  private Node parseCompoundCommand(int line) throws SyntaxException {
     if (in.lookingAt("((")) {
-      return let(words.arithmetic(), line);
+      return toLetCommand(words.parseArithmetic(), line);
     }
     if (in.tryConsume("(")) {
-      Block body = block();
+      Block body = parseBlock();
       in.expect(")");
       return new Subshell(body);
     }
     if (tryConsumeWord("{")) {
-      Block body = block();
+      Block body = parseBlock();
       expectWord("}");
       return body;
     }
     if (tryConsumeWord("if")) {
-      return ifCommand();
+      return parseIfCommand();
     }
     if (tryConsumeWord("while") || tryConsumeWord("until")) {
-      return new Loop(block(), null, null, doBlock(), line);
+      return new Loop(parseBlock(), null, null, parseDoBlock(), line);
     }
     if (tryConsumeWord("for") || in.lookingAt("for((") && in.tryConsume("for")) {
-      return forCommand(line);
+      return parseForCommand(line);
     }
     if (tryConsumeWord("case")) {
       in.skipBlanks();
-      Word subject = words.word();
+      Word subject = words.readWord();
       skipLines();
       expectWord("in");
-      Node choice = caseClauses(subject, line);
+      Node choice = parseCaseClauses(subject, line);
       return choice == null ? new Block(List.of()) : choice;
     }
     if (tryConsumeWord("[[")) {
-      return new Test(tested(), line);
+      return new Test(parseTestOperands(), line);
     }
-    return definition();
+    return parseFunctionDefinition();
   }
 
   /** Converts {@code ((expression))} to the equivalent {@code let} command. */
-  private static Node let(Word expression, int line) {
+  private static Node toLetCommand(Word expression, int line) {
     return new Simple(
         List.of(), List.of(Word.quoted("let", line), expression), List.of(), List.of(), line);
   }
 
-  private Node definition() throws SyntaxException {
+  private Node parseFunctionDefinition() throws SyntaxException {
     int at = in.at;
     int line = in.line;
     boolean keyword = tryConsumeWord("function");
     in.skipBlanks();
     int start = in.at;
-    while (Cursor.isNamePart(in.raw()) || "-.:".indexOf(in.raw()) >= 0 && in.at > start) {
+    while (Cursor.isNamePart(in.peekRaw()) || "-.:".indexOf(in.peekRaw()) >= 0 && in.at > start) {
       in.at++;
     }
     String name = in.text.substring(start, Math.min(in.at, in.text.length()));
@@ -245,50 +245,50 @@ final class CommandReader {
       return null;
     }
     skipLines();
-    return new FunctionDefinition(name, command());
+    return new FunctionDefinition(name, parseCommand());
   }
 
-  private Node ifCommand() throws SyntaxException {
+  private Node parseIfCommand() throws SyntaxException {
     in.enter();
-    Block condition = block();
+    Block condition = parseBlock();
     expectWord("then");
-    Block then = block();
+    Block then = parseBlock();
     Node otherwise;
     if (tryConsumeWord("elif")) {
-      otherwise = ifCommand();
+      otherwise = parseIfCommand();
     } else {
-      otherwise = tryConsumeWord("else") ? block() : null;
+      otherwise = tryConsumeWord("else") ? parseBlock() : null;
       expectWord("fi");
     }
     in.leave();
     return new Choice(condition, then, otherwise, false);
   }
 
-  private Block doBlock() throws SyntaxException {
+  private Block parseDoBlock() throws SyntaxException {
     skipLines();
     expectWord("do");
-    Block body = block();
+    Block body = parseBlock();
     expectWord("done");
     return body;
   }
 
-  private Node forCommand(int line) throws SyntaxException {
+  private Node parseForCommand(int line) throws SyntaxException {
     in.skipBlanks();
     if (in.lookingAt("((")) {
-      Word header = words.arithmetic();
+      Word header = words.parseArithmetic();
       in.skipBlanks();
       in.tryConsume(";");
-      return new Loop(let(header, line), null, null, doBlock(), line);
+      return new Loop(toLetCommand(header, line), null, null, parseDoBlock(), line);
     }
-    String name = in.name();
+    String name = in.readIdentifier();
     if (name.isEmpty()) {
-      throw in.problem("no name after for");
+      throw in.syntaxError("no name after for");
     }
     skipLines();
     List<Word> items = new ArrayList<>();
     if (tryConsumeWord("in")) {
-      for (in.skipBlanks(); !Cursor.isMeta(in.peek()); in.skipBlanks()) {
-        items.add(words.word());
+      for (in.skipBlanks(); !Cursor.isMetacharacter(in.peek()); in.skipBlanks()) {
+        items.add(words.readWord());
       }
     } else {
       items.add(new Word(List.of(ParameterExpansion.of("@", true)), line, 0));
@@ -296,7 +296,7 @@ final class CommandReader {
     in.skipBlanks();
     in.tryConsume(";");
     int start = in.at;
-    Block body = doBlock();
+    Block body = parseDoBlock();
     boolean mayEnd = JUMP.matcher(in.text).region(start, in.at).find();
     return new Loop(new Block(List.of()), name, mayEnd ? null : items, body, line);
   }
@@ -305,17 +305,17 @@ final class CommandReader {
    * Parses the words up to {@code ]]}. Returns null if they use an operator that {@code [ ]} does
    * not have.
    */
-  private List<Word> tested() throws SyntaxException {
+  private List<Word> parseTestOperands() throws SyntaxException {
     List<Word> tested = new ArrayList<>();
     boolean isPlain = true;
     for (skipLines(); !tryConsumeWord("]]"); skipLines()) {
       if ("&|<>()".indexOf(in.peek()) >= 0) {
         in.take();
         isPlain = false;
-      } else if (Cursor.isMeta(in.peek())) {
-        throw in.problem("no ]]");
+      } else if (Cursor.isMetacharacter(in.peek())) {
+        throw in.syntaxError("no ]]");
       } else {
-        tested.add(words.word());
+        tested.add(words.readWord());
       }
     }
     return isPlain ? List.copyOf(tested) : null;
@@ -324,7 +324,7 @@ final class CommandReader {
   /**
    * Parses the clauses of {@code case} into a chain of tests. Returns null if no clause remains.
    */
-  private Node caseClauses(Word subject, int line) throws SyntaxException {
+  private Node parseCaseClauses(Word subject, int line) throws SyntaxException {
     skipLines();
     if (tryConsumeWord("esac")) {
       return null;
@@ -335,22 +335,22 @@ final class CommandReader {
     boolean isAny = false;
     do {
       in.skipBlanks();
-      Word pattern = words.word();
-      isAny |= "*".equals(pattern.bare());
+      Word pattern = words.readWord();
+      isAny |= "*".equals(pattern.unquotedLiteralText());
       Node next = new Test(List.of(subject, Word.quoted("=", line), pattern), line);
       test = test == null ? next : new Choice(test, null, next, true);
       in.skipBlanks();
     } while (in.tryConsume("|"));
     in.expect(")");
-    Block body = block();
+    Block body = parseBlock();
     in.skipBlanks();
     if (!in.tryConsume(";;")) {
       skipLines();
       if (!lookingAtWord("esac")) {
-        throw in.problem("no ;;");
+        throw in.syntaxError("no ;;");
       }
     }
-    Node rest = caseClauses(subject, line);
+    Node rest = parseCaseClauses(subject, line);
     in.leave();
     return isAny ? body : new Choice(test, body, rest, false);
   }

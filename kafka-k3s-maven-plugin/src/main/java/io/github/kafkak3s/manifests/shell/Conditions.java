@@ -25,29 +25,29 @@ final class Conditions {
    * Returns the exit status of {@code [[ ]]}. The status is unknown if a pattern is not the last
    * operand.
    */
-  int status(Test test) {
+  int evaluateExitStatus(Test test) {
     List<String> operands = new ArrayList<>();
     boolean isPlain = test.words() != null;
     for (Word word : isPlain ? test.words() : List.<Word>of()) {
-      ShellField field = words.field(word);
+      ShellField field = words.expandToSingleField(word);
       // Only the right-hand side of a comparison is matched as a pattern.
       pattern = field.isPattern() && operands.size() == 2 ? field : null;
       isPlain &= operands.isEmpty() || !field.isPattern() || pattern != null;
       operands.add(field.raw());
     }
-    return isPlain ? status(operands) : ShellState.UNKNOWN;
+    return isPlain ? evaluateExitStatus(operands) : ShellState.UNKNOWN;
   }
 
   /** Returns the exit status of {@code [ ]}. */
-  int status(List<String> operands) {
-    TriState value = test(operands);
+  int evaluateExitStatus(List<String> operands) {
+    TriState value = evaluateOperands(operands);
     isNewDisk = value == TriState.UNKNOWN && testsMetaProperties;
-    run.onNewDisk = isNewDisk ? test(operands) : TriState.UNKNOWN;
-    return value.status();
+    run.onNewDisk = isNewDisk ? evaluateOperands(operands) : TriState.UNKNOWN;
+    return value.toExitStatus();
   }
 
   /** Evaluates the operands of {@code [ ]}. */
-  private TriState test(List<String> operands) {
+  private TriState evaluateOperands(List<String> operands) {
     int first = 0;
     while (operands.size() - first > 1 && operands.get(first).equals("!")) {
       first++;
@@ -55,34 +55,34 @@ final class Conditions {
     List<String> rest = operands.subList(first, operands.size());
     TriState value = switch (rest.size()) {
       case 0 -> TriState.NO;
-      case 1 -> TriState.empty(rest.get(0)).not();
-      case 2 -> unary(rest.get(0), rest.get(1));
-      case 3 -> binary(rest.get(0), rest.get(1), rest.get(2));
-      default -> unresolved("with " + rest.get(2));
+      case 1 -> TriState.isEmptyText(rest.get(0)).not();
+      case 2 -> evaluateUnaryTest(rest.get(0), rest.get(1));
+      case 3 -> evaluateBinaryTest(rest.get(0), rest.get(1), rest.get(2));
+      default -> recordUnsupportedTest("with " + rest.get(2));
     };
     return first % 2 == 0 ? value : value.not();
   }
 
-  private TriState unresolved(String what) {
+  private TriState recordUnsupportedTest(String what) {
     run.unresolved("the test " + ShellText.ofRaw(what));
     return TriState.UNKNOWN;
   }
 
-  private TriState unary(String operator, String operand) {
+  private TriState evaluateUnaryTest(String operator, String operand) {
     return switch (operator) {
-      case "-n" -> TriState.empty(operand).not();
-      case "-z" -> TriState.empty(operand);
+      case "-n" -> TriState.isEmptyText(operand).not();
+      case "-z" -> TriState.isEmptyText(operand);
       case "-f", "-e", "-d", "-s", "-r", "-w", "-x", "-h", "-L" ->
-        file(operator.charAt(1), operand);
-      default -> unresolved(operator);
+        evaluateFileTest(operator.charAt(1), operand);
+      default -> recordUnsupportedTest(operator);
     };
   }
 
-  private TriState file(char operator, String raw) {
+  private TriState evaluateFileTest(char operator, String raw) {
     if (raw.isEmpty()) {
       return TriState.NO;
     }
-    String path = run.path(raw);
+    String path = run.resolvePath(raw);
     Content written = run.state.files.get(path);
     boolean isKnownPath = ShellText.isKnown(path);
     boolean isFile = written == null
@@ -101,23 +101,23 @@ final class Conditions {
     return switch (operator) {
       case 'f', 'e', 'r' -> TriState.YES;
       case 'd' -> TriState.NO;
-      case 's' -> TriState.empty(run.fileOrUnknown(path).raw()).not();
+      case 's' -> TriState.isEmptyText(run.fileOrUnknown(path).raw()).not();
       default -> TriState.UNKNOWN;
     };
   }
 
-  private TriState binary(String left, String operator, String right) {
+  private TriState evaluateBinaryTest(String left, String operator, String right) {
     return switch (operator) {
-      case "=", "==" -> equal(left, right);
-      case "!=" -> equal(left, right).not();
-      case "-eq", "-ne", "-lt", "-le", "-gt", "-ge" -> compared(left, operator, right);
-      default -> unresolved(operator);
+      case "=", "==" -> evaluateEquality(left, right);
+      case "!=" -> evaluateEquality(left, right).not();
+      case "-eq", "-ne", "-lt", "-le", "-gt", "-ge" -> compareIntegers(left, operator, right);
+      default -> recordUnsupportedTest(operator);
     };
   }
 
-  private TriState equal(String left, String right) {
+  private TriState evaluateEquality(String left, String right) {
     if (pattern == null) {
-      return TriState.equal(left, right);
+      return TriState.areEqual(left, right);
     }
     Regex regex = ShellText.isKnown(left) ? Regex.ofPattern(pattern, "*", "", "") : null;
     return regex == null
@@ -125,12 +125,12 @@ final class Conditions {
         : TriState.of(regex.matcher(left, run.budget).matches());
   }
 
-  private TriState compared(String left, String operator, String right) {
+  private TriState compareIntegers(String left, String operator, String right) {
     if (!ShellText.isKnown(left) || !ShellText.isKnown(right)) {
       return TriState.UNKNOWN;
     }
     if (!left.matches("-?[0-9]{1,18}") || !right.matches("-?[0-9]{1,18}")) {
-      return unresolved(operator + " of a text");
+      return recordUnsupportedTest(operator + " of a text");
     }
     int order = Long.compare(Long.parseLong(left), Long.parseLong(right));
     return TriState.of(

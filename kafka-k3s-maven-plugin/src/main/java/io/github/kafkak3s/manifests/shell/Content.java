@@ -83,7 +83,7 @@ final class Content {
         : positions.get(Math.max(0, Math.min(line, positions.size()) - 1)).place();
   }
 
-  LocatedText located() {
+  LocatedText toLocatedText() {
     return LocatedText.of(ShellText.ofRaw(raw), this::placeOfLine);
   }
 
@@ -104,7 +104,7 @@ final class Content {
     int joined = (joins ? 1 : 0) + (isOpen && rest.length() > 1 ? 1 : 0);
     List<ScriptLine> all = new ArrayList<>(positions);
     all.addAll(other.positions.subList(joined, other.positions.size()));
-    return new Content(ShellText.squeezed(raw + rest), all);
+    return new Content(ShellText.collapseUnknownParts(raw + rest), all);
   }
 
   /**
@@ -117,7 +117,7 @@ final class Content {
   }
 
   /** Applies a function to each line, dropping the lines for which it returns null. */
-  Content mapped(UnaryOperator<String> change) {
+  Content mapLines(UnaryOperator<String> change) {
     Lines out = new Lines();
     List<String> lines = lines();
     for (int i = 0; i < lines.size(); i++) {
@@ -130,8 +130,8 @@ final class Content {
   }
 
   /** Removes the final newline if {@code input} has none. */
-  Content endingLike(Content input) {
-    return ends(input) || raw.isEmpty()
+  Content withSameFinalNewlineAs(Content input) {
+    return isEmptyOrEndsWithNewline(input) || raw.isEmpty()
         ? this
         : new Content(raw.substring(0, raw.length() - 1), raw.equals("\n") ? List.of() : positions);
   }
@@ -162,7 +162,7 @@ final class Content {
   }
 
   /** Merges the content of two branches line by line. Parts that differ become unknown. */
-  static Content merged(Content one, Content other) {
+  static Content mergeBranches(Content one, Content other) {
     if (one.equals(other)) {
       return other == REMOVED ? other : one;
     }
@@ -186,7 +186,7 @@ final class Content {
     int rightRest = right.size() - head - tail;
     if (leftRest == rightRest) {
       for (int i = head; i < head + leftRest; i++) {
-        out.add(ShellText.merged(left.get(i), right.get(i)), one.positions.get(i));
+        out.add(ShellText.mergeAlternatives(left.get(i), right.get(i)), one.positions.get(i));
       }
     } else {
       Content longer = leftRest > 0 ? one : other;
@@ -195,12 +195,15 @@ final class Content {
     for (int i = left.size() - tail; i < left.size(); i++) {
       out.add(left.get(i), one.positions.get(i));
     }
-    Content merged = out.content().endingLike(ends(one) ? other : one);
+    Content merged =
+        out.content().withSameFinalNewlineAs(isEmptyOrEndsWithNewline(one) ? other : one);
     // If only one branch ends with a newline, the end of the merged content is unknown.
-    return ends(one) == ends(other) ? merged : merged.plus(of(ShellText.ANY, LOST.position(0)));
+    return isEmptyOrEndsWithNewline(one) == isEmptyOrEndsWithNewline(other)
+        ? merged
+        : merged.plus(of(ShellText.ANY, LOST.position(0)));
   }
 
-  private static boolean ends(Content content) {
+  private static boolean isEmptyOrEndsWithNewline(Content content) {
     return content.raw.isEmpty() || content.raw.endsWith("\n");
   }
 

@@ -29,14 +29,14 @@ final class Cursor {
   }
 
   /** Returns a cursor over a quoted part of the script. */
-  Cursor inside(String part, int firstLine) {
+  Cursor nestedCursor(String part, int firstLine) {
     return new Cursor(part, firstLine, depth);
   }
 
   /** Enters a nested construct and enforces the depth limit. Must be paired with {@link #leave}. */
   void enter() throws SyntaxException {
     if (++depth > MAX_DEPTH) {
-      throw problem("nested too deep");
+      throw syntaxError("nested too deep");
     }
   }
 
@@ -53,11 +53,11 @@ final class Cursor {
       at += 2;
       line++;
     }
-    return raw();
+    return peekRaw();
   }
 
   /** Returns the next character without skipping line continuations. */
-  char raw() {
+  char peekRaw() {
     return at < text.length() ? text.charAt(at) : END;
   }
 
@@ -65,13 +65,13 @@ final class Cursor {
    * Returns the character at an offset from the current position, or {@link #END} past the end of
    * input.
    */
-  char raw(int ahead) {
+  char peekRaw(int ahead) {
     return at + ahead < text.length() ? text.charAt(at + ahead) : END;
   }
 
   /** Consumes the next character without skipping line continuations. */
   char take() {
-    char c = raw();
+    char c = peekRaw();
     at++;
     if (c == '\n') {
       line++;
@@ -101,7 +101,7 @@ final class Cursor {
   /** Consumes the given text, or throws a syntax error. */
   void expect(String next) throws SyntaxException {
     if (!tryConsume(next)) {
-      throw problem("no " + next);
+      throw syntaxError("no " + next);
     }
   }
 
@@ -111,13 +111,13 @@ final class Cursor {
       at++;
     }
     if (peek() == '#') {
-      while (raw() != '\n' && raw() != END) {
+      while (peekRaw() != '\n' && peekRaw() != END) {
         at++;
       }
     }
   }
 
-  SyntaxException problem(String what) {
+  SyntaxException syntaxError(String what) {
     return new SyntaxException(what, line);
   }
 
@@ -130,7 +130,7 @@ final class Cursor {
   }
 
   /** Returns whether an unquoted character ends a word. */
-  static boolean isMeta(char c) {
+  static boolean isMetacharacter(char c) {
     return switch (c) {
       case ' ', '\t', '\r', '\n', ';', '&', '|', '<', '>', '(', ')', END -> true;
       default -> false;
@@ -138,11 +138,11 @@ final class Cursor {
   }
 
   /** Consumes an identifier. Returns an empty string if none follows. */
-  String name() {
+  String readIdentifier() {
     int start = at;
     if (isNameStart(peek())) {
       start = at;
-      while (isNamePart(raw())) {
+      while (isNamePart(peekRaw())) {
         at++;
       }
     }

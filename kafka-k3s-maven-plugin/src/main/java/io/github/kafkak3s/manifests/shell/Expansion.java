@@ -23,7 +23,7 @@ final class Expansion {
     parameters = new ParameterValues(run, this);
   }
 
-  List<ShellField> fields(List<Word> words) {
+  List<ShellField> expandToFields(List<Word> words) {
     FieldList fields =
         new FieldList(true, RunState.DEFAULT_IFS.equals(run.variable("IFS").value()));
     for (Word word : words) {
@@ -38,20 +38,20 @@ final class Expansion {
    * Expands a word without field splitting, as for an assignment value, a pattern or a redirection
    * target.
    */
-  ShellField field(Word word) {
+  ShellField expandToSingleField(Word word) {
     FieldList fields = new FieldList(false, true);
     append(word, fields);
-    return fields.single();
+    return fields.toSingleField();
   }
 
-  String text(Word word) {
-    return run.budget.text(field(word).raw());
+  String expandToText(Word word) {
+    return run.budget.chargeForText(expandToSingleField(word).raw());
   }
 
-  Content here(List<Word> lines) {
+  Content expandHereDocument(List<Word> lines) {
     Content.Lines out = new Content.Lines();
     for (Word line : lines) {
-      String text = text(line);
+      String text = expandToText(line);
       out.add(
           text.endsWith("\n") ? text.substring(0, text.length() - 1) : text,
           new ScriptLine(run.source, line.line()));
@@ -70,38 +70,40 @@ final class Expansion {
     for (int i = 0; i < parts.size(); i++) {
       Part part = parts.get(i);
       if (part instanceof Literal literal) {
-        literal(literal, i == 0, fields);
+        appendLiteral(literal, i == 0, fields);
       } else if (part instanceof ParameterExpansion parameter) {
         parameters.append(parameter, fields);
       } else if (part instanceof CommandSubstitution substitution) {
-        fields.value(interpreter.capture(substitution.body()), substitution.quoted());
+        fields.appendExpandedValue(
+            interpreter.substituteCommand(substitution.body()), substitution.quoted());
       } else if (part instanceof ArithmeticExpansion arithmetic) {
-        Long value = calculate(text(arithmetic.expression()));
-        fields.value(value == null ? ShellText.ANY : Long.toString(value), arithmetic.quoted());
+        Long value = calculate(expandToText(arithmetic.expression()));
+        fields.appendExpandedValue(
+            value == null ? ShellText.ANY : Long.toString(value), arithmetic.quoted());
       } else if (part instanceof UnknownPart unknown) {
         run.unresolved(unknown.what());
-        fields.value(ShellText.ANY, unknown.isText());
+        fields.appendExpandedValue(ShellText.ANY, unknown.isText());
       }
     }
   }
 
-  private void literal(Literal literal, boolean isFirst, FieldList fields) {
+  private void appendLiteral(Literal literal, boolean isFirst, FieldList fields) {
     String text = literal.text();
     if (!literal.quoted() && isFirst && text.startsWith("~")) {
       int slash = text.indexOf('/');
-      fields.literal(ShellText.ANY, true);
+      fields.appendLiteral(ShellText.ANY, true);
       text = slash < 0 ? "" : text.substring(slash);
     }
-    fields.literal(text, literal.quoted());
+    fields.appendLiteral(text, literal.quoted());
   }
 
   /** Returns the value of an arithmetic expression, or null if it is unknown. */
   Long calculate(String text) {
     try {
-      return Arithmetic.value(text, name -> run.variable(name).value());
+      return Arithmetic.evaluate(text, name -> run.variable(name).value());
     } catch (ArithmeticException e) {
       run.unresolved("the arithmetic " + ShellText.ofRaw(text));
-      run.forgetAll(Arithmetic.assigned(text));
+      run.markVariablesUnknown(Arithmetic.assignedVariableNames(text));
       return null;
     }
   }

@@ -45,12 +45,12 @@ final class FieldList {
   }
 
   /** Appends literal text from the script. */
-  void literal(String text, boolean quoted) {
+  void appendLiteral(String text, boolean quoted) {
     current().add(text, quoted);
   }
 
   /** Appends the result of an expansion. */
-  void value(String raw, boolean quoted) {
+  void appendExpandedValue(String raw, boolean quoted) {
     if (quoted || !splits) {
       current().add(raw, quoted);
       return;
@@ -85,7 +85,7 @@ final class FieldList {
     return fields;
   }
 
-  ShellField single() {
+  ShellField toSingleField() {
     finish();
     return fields.isEmpty() ? new ShellField() : fields.get(0);
   }

@@ -16,7 +16,7 @@ final class FieldOfLine {
 
   private FieldOfLine() {}
 
-  static Filters.Result cut(List<String> arguments, Filters filters) {
+  static Filters.Result simulateCut(List<String> arguments, Filters filters) {
     String separator = "\t";
     String field = "";
     List<String> files = new ArrayList<>();
@@ -35,7 +35,7 @@ final class FieldOfLine {
     if (!isCharacter(separator)
         || !field.matches("[1-9]")
         || files.stream().anyMatch(file -> file.startsWith("-"))) {
-      return filters.notUnderstood("cut " + ShellText.ofRaw(String.join(" ", arguments)));
+      return filters.unsupportedResult("cut " + ShellText.ofRaw(String.join(" ", arguments)));
     }
     String between = separator;
     String chosen = field;
@@ -43,10 +43,10 @@ final class FieldOfLine {
     // cut prints a line without a separator unchanged.
     return Filters.Result.of(filters
         .read(files)
-        .mapped(line -> field(line, split, line.contains(between) ? chosen : "1")));
+        .mapLines(line -> extractField(line, split, line.contains(between) ? chosen : "1")));
   }
 
-  static Filters.Result awk(List<String> arguments, Filters filters) {
+  static Filters.Result simulateAwk(List<String> arguments, Filters filters) {
     String separator = " ";
     int at = 0;
     if (!arguments.isEmpty() && arguments.get(0).startsWith("-F")) {
@@ -59,20 +59,21 @@ final class FieldOfLine {
     // A longer separator is a regular expression, and some awk versions treat "t" as a tab.
     boolean isPlain = isCharacter(separator) && !"t\\".contains(separator);
     if (!isPlain || !program.matches() || files.stream().anyMatch(file -> file.contains("="))) {
-      return filters.notUnderstood("awk");
+      return filters.unsupportedResult("awk");
     }
     String field = program.group(1);
     boolean byBlanks = separator.equals(" ");
     Pattern split = Pattern.compile(byBlanks ? "[ \t]+" : Pattern.quote(separator));
-    return Filters.Result.of(
-        filters.read(files).mapped(line -> field(byBlanks ? line.strip() : line, split, field)));
+    return Filters.Result.of(filters
+        .read(files)
+        .mapLines(line -> extractField(byBlanks ? line.strip() : line, split, field)));
   }
 
   private static boolean isCharacter(String separator) {
     return separator.length() == 1 && ShellText.isKnown(separator);
   }
 
-  private static String field(String line, Pattern split, String field) {
+  private static String extractField(String line, Pattern split, String field) {
     String[] fields = split.split(line, -1);
     boolean isLast = field.equals("NF");
     int index = isLast ? fields.length - 1 : Integer.parseInt(field) - 1;

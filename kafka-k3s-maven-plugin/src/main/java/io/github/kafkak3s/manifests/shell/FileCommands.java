@@ -15,21 +15,21 @@ record FileCommands(RunState run) {
       return;
     }
     ShellField target = sources.remove(sources.size() - 1);
-    String to = run.path(target.raw());
+    String to = run.resolvePath(target.raw());
     for (ShellField source : sources) {
-      String from = run.path(source.raw());
+      String from = run.resolvePath(source.raw());
       List<String> copied = new ArrayList<>();
-      if (!source.isPattern() && run.file(from) != null) {
+      if (!source.isPattern() && run.fileContent(from) != null) {
         boolean into = sources.size() > 1 || target.raw().endsWith("/") || isDirectory(from, to);
-        put(from, into ? to + "/" + Programs.name(from) : to);
+        copyContent(from, into ? to + "/" + Programs.baseName(from) : to);
         copied.add(from);
       } else {
         String directory = source.isPattern() ? from.substring(0, from.lastIndexOf('/') + 1) : from;
-        for (String path : below(source, from, directory)) {
-          put(path, run.path(to + "/" + path.substring(directory.length())));
+        for (String path : findMatchingFiles(source, from, directory)) {
+          copyContent(path, run.resolvePath(to + "/" + path.substring(directory.length())));
           copied.add(path);
         }
-        boolean isFile = run.file(to) != null || isNamedLikeFile(to);
+        boolean isFile = run.fileContent(to) != null || isNamedLikeFile(to);
         if (copied.isEmpty() && isFile && RunState.isFile(to)) {
           run.state.files.put(to, Content.unknown(run.position()));
         }
@@ -40,7 +40,7 @@ record FileCommands(RunState run) {
     }
   }
 
-  private void put(String from, String to) {
+  private void copyContent(String from, String to) {
     if (RunState.isFile(to)) {
       Content content = run.fileOrUnknown(from);
       run.budget.work(content.length());
@@ -55,9 +55,9 @@ record FileCommands(RunState run) {
    * directory.
    */
   private boolean isDirectory(String from, String to) {
-    return run.file(to) == null
-        && (known().stream().anyMatch(path -> path.startsWith(to + "/"))
-            || isNamedLikeFile(from) && Programs.name(to).indexOf('.') < 0);
+    return run.fileContent(to) == null
+        && (knownFilePaths().stream().anyMatch(path -> path.startsWith(to + "/"))
+            || isNamedLikeFile(from) && Programs.baseName(to).indexOf('.') < 0);
   }
 
   /**
@@ -65,10 +65,10 @@ record FileCommands(RunState run) {
    * unlike {@code logs}.
    */
   static boolean isNamedLikeFile(String path) {
-    return RunState.isFile(path) && Programs.name(path).indexOf('.') > 0;
+    return RunState.isFile(path) && Programs.baseName(path).indexOf('.') > 0;
   }
 
-  private TreeSet<String> known() {
+  private TreeSet<String> knownFilePaths() {
     TreeSet<String> known = new TreeSet<>(run.input.files().keySet());
     run.state.files.keySet().stream().filter(path -> !path.startsWith("|")).forEach(known::add);
     run.budget.work(16L * known.size());
@@ -76,12 +76,12 @@ record FileCommands(RunState run) {
   }
 
   /** Returns the known files that match a glob or are inside a directory. */
-  private List<String> below(ShellField source, String from, String directory) {
+  private List<String> findMatchingFiles(ShellField source, String from, String directory) {
     ShellField pattern = new ShellField();
     pattern.add(from, false);
     Regex names = source.isPattern() ? Regex.ofPattern(pattern, "*", "", "") : null;
     List<String> below = new ArrayList<>();
-    for (String path : known()) {
+    for (String path : knownFilePaths()) {
       boolean isMeant = source.isPattern()
           ? names != null
               && path.indexOf('/', directory.length()) < 0

@@ -21,19 +21,19 @@ record Filters(RunState run) {
   /** Runs a filter. Returns false if the program is not a filter. */
   boolean run(String name, List<String> arguments) {
     Result result = switch (name) {
-      case "cat" -> cat(arguments);
-      case "cut" -> FieldOfLine.cut(arguments, this);
+      case "cat" -> simulateCat(arguments);
+      case "cut" -> FieldOfLine.simulateCut(arguments, this);
       case "sed" -> new Sed(run, this).run(arguments);
-      case "awk", "gawk", "mawk" -> FieldOfLine.awk(arguments, this);
+      case "awk", "gawk", "mawk" -> FieldOfLine.simulateAwk(arguments, this);
       case "grep", "egrep" -> new Grep(run, this).run(name, arguments);
-      case "rev" -> rev(arguments);
-      case "hostname" -> hostname(arguments);
+      case "rev" -> simulateRev(arguments);
+      case "hostname" -> simulateHostname(arguments);
       case "envsubst", "expr", "fgrep", "head", "paste", "seq", "sort", "tr", "uniq", "wc" ->
-        notUnderstood(name);
+        unsupportedResult(name);
       case "tail" ->
-        arguments.contains("-f") || arguments.contains("-F") ? null : notUnderstood(name);
-      case "tee" -> tee(arguments);
-      case "mktemp" -> temporaryFile(arguments);
+        arguments.contains("-f") || arguments.contains("-F") ? null : unsupportedResult(name);
+      case "tee" -> simulateTee(arguments);
+      case "mktemp" -> simulateMktemp(arguments);
       default -> PRINTING.contains(name) ? unknownOutput(name, arguments) : null;
     };
     if (result == null) {
@@ -45,7 +45,7 @@ record Filters(RunState run) {
   }
 
   /** Records an unsupported invocation and returns unknown output. */
-  Result notUnderstood(String what) {
+  Result unsupportedResult(String what) {
     run.unresolved("the output of " + what);
     return new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
   }
@@ -57,21 +57,21 @@ record Filters(RunState run) {
     return writes ? null : new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
   }
 
-  private Result temporaryFile(List<String> arguments) {
+  private Result simulateMktemp(List<String> arguments) {
     if (!arguments.isEmpty()) {
-      return notUnderstood("mktemp " + String.join(" ", arguments));
+      return unsupportedResult("mktemp " + String.join(" ", arguments));
     }
     String path = "/tmp/tmp." + run.state.files.size();
     run.state.files.put(path, Content.EMPTY);
-    return line(path);
+    return singleLineResult(path);
   }
 
-  private Result line(String raw) {
-    return Result.of(Content.of(run.budget.text(raw) + "\n", run.position()));
+  private Result singleLineResult(String raw) {
+    return Result.of(Content.of(run.budget.chargeForText(raw) + "\n", run.position()));
   }
 
   /** Consumes the rest of standard input. */
-  private Content input() {
+  private Content consumeStandardInput() {
     Content input = run.state.in;
     run.state.in = Content.EMPTY;
     run.budget.work(input.length());
@@ -81,55 +81,56 @@ record Filters(RunState run) {
   /** Returns the concatenated content of the files, or standard input if no file is given. */
   Content read(List<String> files) {
     if (files.isEmpty()) {
-      return input();
+      return consumeStandardInput();
     }
     Content all = Content.EMPTY;
     for (String file : files) {
       Content next = file.equals("-") || file.equals("/dev/stdin")
-          ? input()
-          : run.fileOrUnknown(run.path(file));
+          ? consumeStandardInput()
+          : run.fileOrUnknown(run.resolvePath(file));
       run.budget.work(all.length() + next.length());
       all = all.plus(next);
     }
     return all;
   }
 
-  private Result rev(List<String> files) {
+  private Result simulateRev(List<String> files) {
     Content input = read(files);
-    return Result.of(
-        input.mapped(line -> new StringBuilder(line).reverse().toString()).endingLike(input));
+    return Result.of(input
+        .mapLines(line -> new StringBuilder(line).reverse().toString())
+        .withSameFinalNewlineAs(input));
   }
 
-  private Result cat(List<String> arguments) {
+  private Result simulateCat(List<String> arguments) {
     for (String argument : arguments) {
       if (argument.startsWith("-") && argument.length() > 1 && !argument.equals("-u")) {
-        return notUnderstood("cat " + argument);
+        return unsupportedResult("cat " + argument);
       }
     }
     boolean known = true;
     for (String file : arguments) {
-      known &= file.equals("-") || run.file(run.path(file)) != null;
+      known &= file.equals("-") || run.fileContent(run.resolvePath(file)) != null;
     }
     return new Result(read(arguments), known ? 0 : ShellState.UNKNOWN);
   }
 
-  private Result hostname(List<String> arguments) {
+  private Result simulateHostname(List<String> arguments) {
     return switch (arguments.isEmpty() ? "" : arguments.get(0)) {
-      case "", "-s", "--short" -> line(run.input.podName().raw());
-      case "-f", "--fqdn" -> line(run.input.fullHostName().raw());
-      default -> line(ShellText.ANY);
+      case "", "-s", "--short" -> singleLineResult(run.input.podName().raw());
+      case "-f", "--fqdn" -> singleLineResult(run.input.fullHostName().raw());
+      default -> singleLineResult(ShellText.ANY);
     };
   }
 
-  private Result tee(List<String> arguments) {
+  private Result simulateTee(List<String> arguments) {
     boolean appends = false;
-    Content input = input();
+    Content input = consumeStandardInput();
     for (String argument : arguments) {
       if (argument.equals("-a")) {
         appends = true;
         continue;
       }
-      String path = run.path(argument);
+      String path = run.resolvePath(argument);
       if (argument.startsWith("/dev/") || argument.startsWith("/proc/")) {
         continue;
       }

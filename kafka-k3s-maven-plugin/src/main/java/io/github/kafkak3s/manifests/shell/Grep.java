@@ -20,13 +20,14 @@ record Grep(RunState run, Filters filters) {
         || files > 1
         || pattern.startsWith("-")
         || regex == null
-        || isPart && !regex.isExact()) {
-      return filters.notUnderstood("grep " + ShellText.ofRaw(String.join(" ", arguments)));
+        || isPart && !regex.findsLongestMatch()) {
+      return filters.unsupportedResult("grep " + ShellText.ofRaw(String.join(" ", arguments)));
     }
-    return chosen(filters.read(arguments.subList(first + 1, arguments.size())), regex, flags);
+    return selectMatchingLines(
+        filters.read(arguments.subList(first + 1, arguments.size())), regex, flags);
   }
 
-  private Filters.Result chosen(Content input, Regex regex, String flags) {
+  private Filters.Result selectMatchingLines(Content input, Regex regex, String flags) {
     Content.Lines out = new Content.Lines();
     List<String> lines = input.lines();
     boolean isFound = false;
@@ -43,7 +44,7 @@ record Grep(RunState run, Filters filters) {
       if (matches != flags.contains("v")) {
         isFound = true;
         if (flags.contains("o")) {
-          parts(matcher, input.position(i), out);
+          addMatchedParts(matcher, input.position(i), out);
         } else {
           out.add(line, input.position(i));
         }
@@ -54,7 +55,7 @@ record Grep(RunState run, Filters filters) {
         isFound ? 0 : uncertain ? ShellState.UNKNOWN : 1);
   }
 
-  private static void parts(Matcher matcher, ScriptLine position, Content.Lines out) {
+  private static void addMatchedParts(Matcher matcher, ScriptLine position, Content.Lines out) {
     matcher.reset();
     while (matcher.find()) {
       if (matcher.end() > matcher.start()) {

@@ -37,7 +37,7 @@ final class ImageLibraries {
   /**
    * Returns the function definitions for a sourced file, or an empty string if the file is unknown.
    */
-  static String functions(String path) {
+  static String functionDefinitionsFor(String path) {
     return path.startsWith(BITNAMI) ? BITNAMI_FUNCTIONS : "";
   }
 }

@@ -59,7 +59,7 @@ final class Interpreter {
   }
 
   /** Runs a whole script, either standalone or sourced by another script. */
-  void script(LocatedText text) {
+  void executeScript(LocatedText text) {
     run.source = text;
     String raw = text.text().raw();
     if (raw.length() > RunBudget.MAX_TEXT_LENGTH || !ShellText.isKnown(raw)) {
@@ -68,20 +68,20 @@ final class Interpreter {
       return;
     }
     run.budget.work(10L * raw.length());
-    Script script = run.parses.computeIfAbsent(raw, CommandReader::script);
-    block(script.body());
+    Script script = run.parses.computeIfAbsent(raw, CommandReader::parseScript);
+    executeBlock(script.body());
     if (script.problem() != null && run.state != null) {
       run.source = text;
       run.line = script.problemLine();
       run.unresolved("a script with a syntax error: " + script.problem());
       run.unreadable = true;
-      run.state.forget();
+      run.state.markAllUnknown();
       exit(ShellState.UNKNOWN, script.problem());
     }
   }
 
   /** Runs commands in sequence until the branch exits. */
-  private void block(Block block) {
+  private void executeBlock(Block block) {
     boolean isLast = run.isLast;
     int left = block.items().size();
     for (Item item : block.items()) {
@@ -91,19 +91,19 @@ final class Interpreter {
       run.isLast = isLast && --left == 0;
       run.statusReads += item.statusIsRead() ? 1 : 0;
       if (item.background()) {
-        background(item.node());
+        executeInBackground(item.node());
       } else {
-        node(item.node());
+        executeNode(item.node());
       }
       run.statusReads -= item.statusIsRead() ? 1 : 0;
     }
     run.isLast = isLast;
   }
 
-  private void background(Node node) {
+  private void executeInBackground(Node node) {
     ShellState before = run.state;
     run.isBackground = true;
-    subshell(() -> node(node));
+    executeInSubshell(() -> executeNode(node));
     run.isBackground = false;
     if (run.state == null) {
       run.state = before;
@@ -111,8 +111,8 @@ final class Interpreter {
     run.state.status = 0;
   }
 
-  private void node(Node node) {
-    run.budget.step();
+  private void executeNode(Node node) {
+    run.budget.countStep();
     run.budget.enter();
     run.onNewDisk = TriState.UNKNOWN;
     run.expectsSuccess = false;
@@ -129,28 +129,28 @@ final class Interpreter {
       simple.run(command);
       stopOnError();
     } else if (node instanceof Block block) {
-      block(block);
+      executeBlock(block);
     } else if (node instanceof Choice choice) {
-      choose(choice);
+      executeConditional(choice);
     } else if (node instanceof Pipeline pipeline) {
-      pipeline(pipeline);
+      executePipeline(pipeline);
     } else if (node instanceof Redirected redirected) {
       run.line = redirected.line();
       Redirections.Saved saved = redirections.apply(redirected.redirects());
       dispatch(redirected.node());
       redirections.restore(saved);
     } else if (node instanceof Subshell subshell) {
-      subshell(() -> block(subshell.body()));
+      executeInSubshell(() -> executeBlock(subshell.body()));
       stopOnError();
     } else if (node instanceof Loop loop) {
-      loop(loop);
+      executeLoop(loop);
     } else if (node instanceof FunctionDefinition definition) {
       run.state.functions.put(
           definition.name(), new ShellState.Body(definition.body(), run.source));
       run.state.status = 0;
     } else if (node instanceof Test test) {
       run.line = test.line();
-      run.state.status = new Conditions(run, expansion).status(test);
+      run.state.status = new Conditions(run, expansion).evaluateExitStatus(test);
       stopOnError();
     }
   }
@@ -178,21 +178,21 @@ final class Interpreter {
   void exit(int status, String what) {
     run.state.status = status;
     if (run.state.hasFailed() && run.subshellDepth == 0) {
-      run.fails(what);
+      run.recordFailure(what);
     }
-    leave(exits.ended);
+    endBranch(exits.ended);
   }
 
   /** Ends the current branch and saves its state in {@code left}. */
-  void leave(List<ShellState> left) {
+  void endBranch(List<ShellState> left) {
     run.jumps += left == exits.ended && run.state.hasFailed() ? 0 : 1;
     left.add(run.state);
     run.state = null;
   }
 
-  private void choose(Choice choice) {
+  private void executeConditional(Choice choice) {
     boolean isList = choice.isList();
-    condition(choice.condition(), !isList);
+    executeCondition(choice.condition(), !isList);
     if (run.state == null) {
       return;
     }
@@ -201,21 +201,23 @@ final class Interpreter {
       // In a list like "mkdir a && cp b a", the author expects the first command to succeed.
       run.state.status = 0;
     }
-    branch(() -> part(choice.then(), isList), () -> part(choice.otherwise(), isList));
+    executeBranches(
+        () -> executeIfPresent(choice.then(), isList),
+        () -> executeIfPresent(choice.otherwise(), isList));
   }
 
   /** Runs a command whose exit status is tested. */
-  private void condition(Node node, boolean isAsked) {
+  private void executeCondition(Node node, boolean isAsked) {
     run.handledFailures++;
     run.conditionDepth += isAsked ? 1 : 0;
-    node(node);
+    executeNode(node);
     run.conditionDepth -= isAsked ? 1 : 0;
     run.handledFailures--;
   }
 
-  private void part(Node node, boolean keepsStatus) {
+  private void executeIfPresent(Node node, boolean keepsStatus) {
     if (node != null) {
-      node(node);
+      executeNode(node);
     } else if (!keepsStatus) {
       run.state.status = 0;
     }
@@ -226,7 +228,7 @@ final class Interpreter {
    * condition tests whether the disk is unformatted, the variables take their values from the
    * branch that formats the disk, because a formatted disk is assumed to hold those same values.
    */
-  private void branch(Runnable whenTrue, Runnable whenFalse) {
+  private void executeBranches(Runnable whenTrue, Runnable whenFalse) {
     ShellState state = run.state;
     if (state.status == 0) {
       whenTrue.run();
@@ -249,9 +251,9 @@ final class Interpreter {
           onNewDisk == TriState.YES ? first : onNewDisk == TriState.NO ? run.state : null;
       Map<String, ShellVariable> formatted =
           formats == null ? Map.of() : new HashMap<>(formats.variables);
-      run.state = run.merged(first, run.state);
+      run.state = run.mergeBranches(first, run.state);
       if (run.state != null) {
-        run.state.learn(formatted);
+        run.state.fillInUnknownValues(formatted);
         run.state.certain = certain && run.jumps == jumps;
       }
       run.onNewDisk = TriState.UNKNOWN;
@@ -263,14 +265,15 @@ final class Interpreter {
    * Runs the body of a {@code for} loop once per word. If the words are unknown, and for all other
    * loops, the body is optional and anything it changes becomes unknown.
    */
-  private void loop(Loop loop) {
+  private void executeLoop(Loop loop) {
     run.line = loop.line();
-    List<ShellField> items = loop.words() == null ? List.of() : expansion.fields(loop.words());
+    List<ShellField> items =
+        loop.words() == null ? List.of() : expansion.expandToFields(loop.words());
     run.state.status = 0;
     if (loop.words() != null && !SimpleCommands.hasUnknownWordCount(items)) {
       for (int i = 0; run.state != null && i < items.size(); i++) {
         run.assign(loop.name(), items.get(i).raw());
-        node(loop.body());
+        executeNode(loop.body());
       }
       return;
     }
@@ -278,27 +281,27 @@ final class Interpreter {
     if (loop.name() != null) {
       run.assign(loop.name(), ShellText.ANY);
     }
-    condition(loop.condition(), true);
+    executeCondition(loop.condition(), true);
     int listed = run.commands.size();
     for (int round = 0; run.state != null && round < ROUNDS; round++) {
       run.commands.subList(listed, run.commands.size()).clear();
       run.state.status = ShellState.UNKNOWN;
       Map<String, Content> files = new HashMap<>(run.state.files);
-      branch(() -> node(loop.body()), () -> {});
+      executeBranches(() -> executeNode(loop.body()), () -> {});
       boolean isLast = round == ROUNDS - 1;
-      run.state.forgetChanges(before, isLast ? files : run.state.files, run.position());
+      run.state.markChangesUnknown(before, isLast ? files : run.state.files, run.position());
       run.state.status = ShellState.UNKNOWN;
     }
   }
 
-  private void pipeline(Pipeline pipeline) {
+  private void executePipeline(Pipeline pipeline) {
     List<Node> stages = pipeline.stages();
     run.handledFailures += pipeline.negated() ? 1 : 0;
     if (stages.size() == 1) {
-      node(stages.get(0));
+      executeNode(stages.get(0));
     } else {
       run.pipelineDepth++;
-      stages(stages);
+      executePipelineStages(stages);
       run.pipelineDepth--;
     }
     run.handledFailures -= pipeline.negated() ? 1 : 0;
@@ -306,30 +309,30 @@ final class Interpreter {
       return;
     }
     if (pipeline.negated()) {
-      run.state.status = ShellState.inverted(run.state.status);
+      run.state.status = ShellState.negateStatus(run.state.status);
       run.onNewDisk = run.onNewDisk.not();
     } else {
       stopOnError();
     }
   }
 
-  private void stages(List<Node> stages) {
+  private void executePipelineStages(List<Node> stages) {
     Content input = run.state.in;
     boolean allFail = run.state.pipefail;
     int all = 0;
     for (int i = 0; i < stages.size(); i++) {
       boolean isLast = i == stages.size() - 1;
       Node stage = stages.get(i);
-      String pipe = isLast ? null : run.pipe();
+      String pipe = isLast ? null : run.createPipe();
       Content from = input;
       boolean unheard = !isLast && !allFail;
       run.handledFailures += unheard ? 1 : 0;
-      subshell(() -> {
+      executeInSubshell(() -> {
         if (pipe != null) {
           run.state.out = pipe;
         }
         run.state.in = from;
-        node(stage);
+        executeNode(stage);
       });
       run.handledFailures -= unheard ? 1 : 0;
       if (run.state == null) {
@@ -346,20 +349,20 @@ final class Interpreter {
   }
 
   /** Runs code in a subshell. Only file changes and the exit status propagate to the parent. */
-  void subshell(Runnable body) {
+  void executeInSubshell(Runnable body) {
     run.subshellDepth++;
     ShellState outer = run.state;
     int jumps = run.jumps;
-    Exits inner = shell(body);
+    Exits inner = executeInNewShell(body);
     run.jumps = jumps;
     run.subshellDepth--;
     ShellState last = null;
     for (ShellState each : inner.ended) {
-      last = run.merged(last, each);
+      last = run.mergeBranches(last, each);
     }
     for (ShellState each : inner.replaced) {
       each.status = ShellState.UNKNOWN;
-      last = run.merged(last, each);
+      last = run.mergeBranches(last, each);
     }
     // If no branch exits, the subshell never terminates and the following commands never run.
     if (last != null) {
@@ -371,13 +374,13 @@ final class Interpreter {
   }
 
   /** Runs code in a new shell that replaces the current shell, as with {@code exec}. */
-  void replacement(Runnable body) {
-    Exits inner = shell(body);
+  void executeInReplacingShell(Runnable body) {
+    Exits inner = executeInNewShell(body);
     exits.ended.addAll(inner.ended);
     exits.replaced.addAll(inner.replaced);
   }
 
-  private Exits shell(Runnable body) {
+  private Exits executeInNewShell(Runnable body) {
     run.budget.enter();
     run.budget.work(16L * (run.state.variables.size() + run.state.files.size()));
     run.state = run.state.copy();
@@ -397,8 +400,8 @@ final class Interpreter {
   }
 
   /** Returns the output of a command substitution, without trailing newlines. */
-  String capture(Block body) {
-    Content content = output(body);
+  String substituteCommand(Block body) {
+    Content content = captureOutput(body);
     String raw = content.asText();
     int end = raw.length();
     boolean endsUnknown = false;
@@ -408,20 +411,20 @@ final class Interpreter {
       end--;
       endsUnknown |= raw.charAt(end) == ShellText.GAP;
     }
-    return run.budget.text(raw.substring(0, end) + (endsUnknown ? ShellText.ANY : ""));
+    return run.budget.chargeForText(raw.substring(0, end) + (endsUnknown ? ShellText.ANY : ""));
   }
 
-  private Content output(Block body) {
-    String pipe = run.pipe();
+  private Content captureOutput(Block body) {
+    String pipe = run.createPipe();
     ShellState outer = run.state;
     int line = run.line;
     boolean isLast = run.isLast;
     run.isLast = false;
-    subshell(() -> {
+    executeInSubshell(() -> {
       run.state.out = pipe;
       // Outside POSIX mode, bash turns off "set -e" inside a command substitution.
       run.state.errexit = false;
-      block(body);
+      executeBlock(body);
     });
     run.line = line;
     run.isLast = isLast;
@@ -442,7 +445,8 @@ final class Interpreter {
     }
     Map<String, ShellVariable> outer = run.locals;
     run.locals = new HashMap<>();
-    within(body.source(), arguments, argumentsUnknown, () -> node(body.node()));
+    executeWithArguments(
+        body.source(), arguments, argumentsUnknown, () -> executeNode(body.node()));
     if (run.state != null) {
       run.state.variables.putAll(run.locals);
     }
@@ -450,15 +454,15 @@ final class Interpreter {
   }
 
   /** Sources a file into the current script. */
-  void source(LocatedText file, List<String> arguments) {
-    within(file, arguments, run.state.wordsUnknown, () -> script(file));
+  void sourceFile(LocatedText file, List<String> arguments) {
+    executeWithArguments(file, arguments, run.state.wordsUnknown, () -> executeScript(file));
   }
 
   /**
    * Runs a function body or sourced file, with its own positional parameters and {@code return}
    * target.
    */
-  private void within(
+  private void executeWithArguments(
       LocatedText text, List<String> arguments, boolean argumentsUnknown, Runnable body) {
     run.budget.enter();
     List<String> words = run.state.words;
@@ -477,7 +481,7 @@ final class Interpreter {
     run.source = source;
     run.jumps -= returned.size();
     for (ShellState each : returned) {
-      run.state = run.merged(run.state, each);
+      run.state = run.mergeBranches(run.state, each);
     }
     if (run.state != null) {
       run.state.words = words;

@@ -35,26 +35,27 @@ public record Invocation(
   private record Wrapper(List<String> withValue, int operands) {}
 
   private static final Map<String, Wrapper> WRAPPERS = Map.ofEntries(
-      wrapper("__cacert_entrypoint.sh", 0),
-      wrapper("busybox", 0),
-      wrapper("catatonit", 0),
-      wrapper("command", 0),
-      wrapper("docker-init", 0, "-e", "-p"),
-      wrapper("dumb-init", 0, "-r", "--rewrite"),
-      wrapper("env", 0, "-u", "--unset", "-C", "-S"),
-      wrapper("exec", 0, "-a"),
-      wrapper("gosu", 1),
-      wrapper("ionice", 0, "-c", "-n"),
-      wrapper("nice", 0, "-n"),
-      wrapper("nohup", 0),
-      wrapper("setsid", 0),
-      wrapper("su-exec", 1),
-      wrapper("sudo", 0, "-u", "-g"),
-      wrapper("time", 0),
-      wrapper("timeout", 1, "-k", "-s"),
-      wrapper("tini", 0, "-e", "-p"));
+      wrapperEntry("__cacert_entrypoint.sh", 0),
+      wrapperEntry("busybox", 0),
+      wrapperEntry("catatonit", 0),
+      wrapperEntry("command", 0),
+      wrapperEntry("docker-init", 0, "-e", "-p"),
+      wrapperEntry("dumb-init", 0, "-r", "--rewrite"),
+      wrapperEntry("env", 0, "-u", "--unset", "-C", "-S"),
+      wrapperEntry("exec", 0, "-a"),
+      wrapperEntry("gosu", 1),
+      wrapperEntry("ionice", 0, "-c", "-n"),
+      wrapperEntry("nice", 0, "-n"),
+      wrapperEntry("nohup", 0),
+      wrapperEntry("setsid", 0),
+      wrapperEntry("su-exec", 1),
+      wrapperEntry("sudo", 0, "-u", "-g"),
+      wrapperEntry("time", 0),
+      wrapperEntry("timeout", 1, "-k", "-s"),
+      wrapperEntry("tini", 0, "-e", "-p"));
 
-  private static Map.Entry<String, Wrapper> wrapper(String name, int operands, String... flags) {
+  private static Map.Entry<String, Wrapper> wrapperEntry(
+      String name, int operands, String... flags) {
     return Map.entry(name, new Wrapper(List.of(flags), operands));
   }
 
@@ -67,7 +68,7 @@ public record Invocation(
     boolean clears = false;
     boolean signalsGroup = false;
     int program = 0;
-    String name = Programs.name(words.get(0));
+    String name = Programs.baseName(words.get(0));
     while (WRAPPERS.containsKey(name)) {
       Wrapper wrapper = WRAPPERS.get(name);
       int at = program + 1;
@@ -97,7 +98,7 @@ public record Invocation(
       }
       signalsGroup |= name.equals("dumb-init") || name.equals("tini") && flags.contains("-g");
       program = inner;
-      name = Programs.name(words.get(program));
+      name = Programs.baseName(words.get(program));
     }
     Optional<ShellFlags> shell = SHELLS.contains(name)
         ? Optional.of(ShellFlags.of(words.subList(program + 1, words.size())))
@@ -114,7 +115,7 @@ public record Invocation(
    * Returns the index of the shell's script, or of the program if it is not a shell. The index is
    * out of range if the shell has no script.
    */
-  public int script() {
+  public int scriptIndex() {
     return shell.isPresent() ? program + 1 + shell.get().count() : program;
   }
 

@@ -45,25 +45,26 @@ final class Launcher {
     }
     call(words.subList(first, words.size()), Manner.EXEC);
     if (run.state != null) {
-      interpreter.leave(interpreter.exits.replaced);
+      interpreter.endBranch(interpreter.exits.replaced);
     }
   }
 
   private void call(List<ShellField> line, Manner manner) {
     run.budget.enter();
-    Invocation invocation = Invocation.of(SimpleCommands.texts(line));
-    Map<String, ShellVariable> before = enter(invocation, line);
+    Invocation invocation = Invocation.of(SimpleCommands.rawTextsOf(line));
+    Map<String, ShellVariable> before = applyEnvChanges(invocation, line);
     List<ShellField> words = line.subList(invocation.program(), line.size());
     String path = words.get(0).raw();
-    String name = Programs.name(path);
+    String name = Programs.baseName(path);
     if (invocation.shell().isPresent()) {
-      shell(invocation, line, manner);
-    } else if (run.file(run.path(path)) != null && path.contains("/")) {
-      Content script = run.file(run.path(path));
-      nested(script.located(), ShellFlags.ofFirstLine(script.raw()), words, manner);
+      launchShell(invocation, line, manner);
+    } else if (run.fileContent(run.resolvePath(path)) != null && path.contains("/")) {
+      Content script = run.fileContent(run.resolvePath(path));
+      launchNestedScript(
+          script.toLocatedText(), ShellFlags.ofFirstLine(script.raw()), words, manner);
     } else if (!ShellText.isKnown(name)
-        || !filters.run(name, SimpleCommands.texts(words.subList(1, words.size())))) {
-      program(name, words, manner);
+        || !filters.run(name, SimpleCommands.rawTextsOf(words.subList(1, words.size())))) {
+      recordExternalProgram(name, words, manner);
     } else if (name.equals("sed") && run.state.status == ShellState.UNKNOWN) {
       run.expectsSuccess = true;
     }
@@ -74,7 +75,7 @@ final class Launcher {
   }
 
   /** Applies the variable changes of {@code env} and returns the previous values. */
-  private Map<String, ShellVariable> enter(Invocation invocation, List<ShellField> line) {
+  private Map<String, ShellVariable> applyEnvChanges(Invocation invocation, List<ShellField> line) {
     Map<String, ShellVariable> variables = run.state.variables;
     Map<String, ShellVariable> before = new LinkedHashMap<>();
     for (String name :
@@ -87,29 +88,30 @@ final class Launcher {
         before.put(pair[0], variables.get(pair[0]));
       }
       variables.put(
-          pair[0], ShellVariable.of(run.budget.text(pair[1])).with(ShellVariable.Export.YES));
+          pair[0],
+          ShellVariable.of(run.budget.chargeForText(pair[1])).with(ShellVariable.Export.YES));
     }
     return before;
   }
 
   /** Interprets {@code sh -c text} and {@code sh file}. */
-  private void shell(Invocation invocation, List<ShellField> line, Manner manner) {
+  private void launchShell(Invocation invocation, List<ShellField> line, Manner manner) {
     ShellFlags flags = invocation.shell().orElseThrow();
     List<ShellField> words = line.subList(invocation.program(), line.size());
-    int at = invocation.script();
+    int at = invocation.scriptIndex();
     if (at >= line.size()) {
       run.unresolved("a script that comes by the input");
-      program(Programs.name(words.get(0).raw()), words, manner);
+      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, manner);
     } else if (flags.isCommand()) {
       ScriptLine position = run.position();
       LocatedText script =
           LocatedText.of(ShellText.ofRaw(line.get(at).raw()), n -> position.place());
-      nested(script, flags, line.subList(at + 1, line.size()), manner);
-    } else if (run.file(run.path(line.get(at).raw())) == null) {
-      program(Programs.name(words.get(0).raw()), words, manner);
+      launchNestedScript(script, flags, line.subList(at + 1, line.size()), manner);
+    } else if (run.fileContent(run.resolvePath(line.get(at).raw())) == null) {
+      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, manner);
     } else {
-      Content script = run.file(run.path(line.get(at).raw()));
-      nested(script.located(), flags, line.subList(at, line.size()), manner);
+      Content script = run.fileContent(run.resolvePath(line.get(at).raw()));
+      launchNestedScript(script.toLocatedText(), flags, line.subList(at, line.size()), manner);
     }
   }
 
@@ -118,7 +120,8 @@ final class Launcher {
    *
    * @param words the script name and arguments
    */
-  private void nested(LocatedText script, ShellFlags flags, List<ShellField> words, Manner manner) {
+  private void launchNestedScript(
+      LocatedText script, ShellFlags flags, List<ShellField> words, Manner manner) {
     boolean hasName = !words.isEmpty();
     Runnable body = () -> {
       ShellState state = run.state;
@@ -129,20 +132,20 @@ final class Launcher {
               variable.export() == ShellVariable.Export.NO && variable != ShellVariable.UNSET);
       state.functions.clear();
       List<ShellField> rest = words.subList(hasName ? 1 : 0, words.size());
-      state.words = SimpleCommands.texts(rest);
+      state.words = SimpleCommands.rawTextsOf(rest);
       state.wordsUnknown = SimpleCommands.hasUnknownWordCount(rest);
       flags.apply(state);
       state.allexport = false;
-      interpreter.script(script);
+      interpreter.executeScript(script);
     };
     if (manner == Manner.EXEC) {
-      interpreter.replacement(body);
+      interpreter.executeInReplacingShell(body);
     } else {
-      interpreter.subshell(body);
+      interpreter.executeInSubshell(body);
     }
   }
 
-  private void program(String name, List<ShellField> words, Manner manner) {
+  private void recordExternalProgram(String name, List<ShellField> words, Manner manner) {
     boolean lasts = Programs.runsForever(name, words);
     List<Command.Word> listed = new ArrayList<>();
     for (ShellField word : words) {
@@ -152,17 +155,17 @@ final class Launcher {
         listed,
         ShellText.ofRaw(run.state.directory),
         run.position().place(),
-        unseen(words),
+        findUnknownPathArguments(words),
         run.state.certain,
         run.pipelineDepth > 0 && manner != Manner.BACKGROUND && !run.isBackground
             ? Manner.PIPED
             : manner,
-        failure(manner),
+        failureHandling(manner),
         run.isLast && run.handledFailures == 0);
-    run.list(command);
+    run.recordCommand(command);
     run.expectsSuccess = Programs.isAction(name);
     if (lasts || manner == Manner.EXEC && run.subshellDepth == 0) {
-      run.start(command);
+      run.recordMainProcess(command);
     }
     run.state.status = ShellState.UNKNOWN;
     if (COPYING.contains(name)) {
@@ -174,18 +177,20 @@ final class Launcher {
     if (!ShellText.isKnown(name)) {
       run.unresolved("a program with an unknown name");
     } else if (!lasts && manner != Manner.EXEC) {
-      changes(name, words);
+      invalidateArgumentFiles(name, words);
     }
     if (!Programs.isSilent(name)) {
       run.write(Content.unknown(run.position()));
     }
   }
 
-  private Set<String> unseen(List<ShellField> words) {
+  private Set<String> findUnknownPathArguments(List<ShellField> words) {
     Set<String> unseen = new HashSet<>();
     for (ShellField word : words.subList(1, words.size())) {
       String path = word.raw();
-      if (path.startsWith("/") && ShellText.isKnown(path) && run.file(run.path(path)) == null) {
+      if (path.startsWith("/")
+          && ShellText.isKnown(path)
+          && run.fileContent(run.resolvePath(path)) == null) {
         unseen.add(path);
       }
     }
@@ -193,13 +198,13 @@ final class Launcher {
   }
 
   /** Assumes that an unknown program may modify the files passed to it. */
-  private void changes(String name, List<ShellField> words) {
+  private void invalidateArgumentFiles(String name, List<ShellField> words) {
     if (Programs.onlyReads(name)) {
       return;
     }
     for (ShellField word : words.subList(1, words.size())) {
-      String path = run.path(word.raw());
-      boolean isWritten = run.state.files.containsKey(path) && run.file(path) != null;
+      String path = run.resolvePath(word.raw());
+      boolean isWritten = run.state.files.containsKey(path) && run.fileContent(path) != null;
       if (name.equals("rm")) {
         if (isWritten || FileCommands.isNamedLikeFile(path) && !word.isPattern()) {
           run.state.files.put(path, Content.REMOVED);
@@ -211,7 +216,7 @@ final class Launcher {
     }
   }
 
-  private Failure failure(Manner manner) {
+  private Failure failureHandling(Manner manner) {
     if (manner == Manner.EXEC) {
       return Failure.STOPS;
     }

@@ -15,13 +15,13 @@ record ParameterValues(RunState run, Expansion expansion) {
   void append(ParameterExpansion parameter, FieldList fields) {
     String operator = parameter.operator();
     if (parameter.name().equals("@") || parameter.name().equals("*")) {
-      all(parameter, fields);
+      appendAllArguments(parameter, fields);
       return;
     }
-    ShellVariable variable = variable(parameter.name());
+    ShellVariable variable = lookUpParameter(parameter.name());
     boolean isPlain = operator.isEmpty() || ":#%".indexOf(operator.charAt(0)) >= 0;
     if (!isPlain || operator.length() == 2 && operator.charAt(0) == ':') {
-      conditional(parameter, variable, fields);
+      appendConditionalExpansion(parameter, variable, fields);
       return;
     }
     if (variable.value() == null && run.state.nounset) {
@@ -31,22 +31,22 @@ record ParameterValues(RunState run, Expansion expansion) {
     if (operator.equals(":")) {
       raw = substring(parameter, raw);
     } else if (!operator.isEmpty()) {
-      raw = run.budget.text(removeAffix(parameter, raw));
+      raw = run.budget.chargeForText(removeAffix(parameter, raw));
     }
-    fields.value(raw, parameter.quoted());
+    fields.appendExpandedValue(raw, parameter.quoted());
   }
 
   /** Expands {@code $@} and {@code $*}. */
-  private void all(ParameterExpansion parameter, FieldList fields) {
+  private void appendAllArguments(ParameterExpansion parameter, FieldList fields) {
     List<String> words = run.state.words;
     if (run.state.wordsUnknown || !parameter.operator().isEmpty()) {
       // If the positional parameters are unknown, even a quoted expansion can produce any number of
       // words.
-      fields.value(ShellText.ANY, false);
+      fields.appendExpandedValue(ShellText.ANY, false);
       return;
     }
     if (parameter.quoted() && parameter.name().equals("*")) {
-      fields.value(String.join(" ", words), true);
+      fields.appendExpandedValue(String.join(" ", words), true);
       return;
     }
     if (words.isEmpty()) {
@@ -56,11 +56,11 @@ record ParameterValues(RunState run, Expansion expansion) {
       if (i > 0) {
         fields.finish();
       }
-      fields.value(words.get(i), parameter.quoted());
+      fields.appendExpandedValue(words.get(i), parameter.quoted());
     }
   }
 
-  private ShellVariable variable(String name) {
+  private ShellVariable lookUpParameter(String name) {
     ShellState state = run.state;
     if (Cursor.isNameStart(name.charAt(0))) {
       return run.variable(name);
@@ -81,12 +81,13 @@ record ParameterValues(RunState run, Expansion expansion) {
     };
   }
 
-  private void conditional(ParameterExpansion parameter, ShellVariable variable, FieldList fields) {
+  private void appendConditionalExpansion(
+      ParameterExpansion parameter, ShellVariable variable, FieldList fields) {
     String operator = parameter.operator();
     String value = variable.value();
     TriState present = value == null
         ? TriState.NO
-        : operator.length() == 2 ? TriState.empty(value).not() : TriState.YES;
+        : operator.length() == 2 ? TriState.isEmptyText(value).not() : TriState.YES;
     if (variable.maybeUnset() && present != TriState.NO) {
       present = TriState.UNKNOWN;
     }
@@ -95,15 +96,15 @@ record ParameterValues(RunState run, Expansion expansion) {
     if (kind == '?' && present == TriState.NO) {
       throw new ShellExit(parameter.name() + " is not set");
     } else if (kind == '+') {
-      operand(present, parameter, fields);
+      appendOperand(present, parameter, fields);
     } else if (kind == '?' || present == TriState.YES) {
-      fields.value(value, quoted);
+      fields.appendExpandedValue(value, quoted);
     } else if (kind == '=') {
-      String word = expansion.text(parameter.operand());
+      String word = expansion.expandToText(parameter.operand());
       run.assign(parameter.name(), present == TriState.NO ? word : ShellText.ANY);
-      fields.value(run.variable(parameter.name()).value(), quoted);
+      fields.appendExpandedValue(run.variable(parameter.name()).value(), quoted);
     } else {
-      operand(present.not(), parameter, fields);
+      appendOperand(present.not(), parameter, fields);
     }
   }
 
@@ -112,15 +113,15 @@ record ParameterValues(RunState run, Expansion expansion) {
    * {@code NO}, appends an empty string instead, and if it is {@code UNKNOWN}, appends an unknown
    * part.
    */
-  private void operand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
+  private void appendOperand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
     if (isMeant != TriState.YES) {
-      fields.value(isMeant == TriState.NO ? "" : ShellText.ANY, parameter.quoted());
+      fields.appendExpandedValue(isMeant == TriState.NO ? "" : ShellText.ANY, parameter.quoted());
     } else if (parameter.quoted()) {
-      fields.value(expansion.text(parameter.operand()), true);
+      fields.appendExpandedValue(expansion.expandToText(parameter.operand()), true);
     } else {
       for (Part part : parameter.operand().parts()) {
         if (part instanceof Literal literal && !literal.quoted()) {
-          fields.value(literal.text(), false);
+          fields.appendExpandedValue(literal.text(), false);
         } else {
           expansion.append(List.of(part), fields);
         }
@@ -130,7 +131,7 @@ record ParameterValues(RunState run, Expansion expansion) {
 
   /** Removes the prefix or suffix that matches the pattern. */
   private String removeAffix(ParameterExpansion parameter, String raw) {
-    ShellField pattern = expansion.field(parameter.operand());
+    ShellField pattern = expansion.expandToSingleField(parameter.operand());
     Regex regex = switch (parameter.operator()) {
       case "#" -> Regex.ofPattern(pattern, "*?", "", "(.*)");
       case "##" -> Regex.ofPattern(pattern, "*", "", "(.*)");
@@ -138,20 +139,21 @@ record ParameterValues(RunState run, Expansion expansion) {
       default -> Regex.ofPattern(pattern, "*", "(.*?)", "");
     };
     if (regex == null || ShellText.isKnown(raw)) {
-      return regex == null ? ShellText.ANY : rest(regex, raw);
+      return regex == null ? ShellText.ANY : remainderAfterMatch(regex, raw);
     }
     String sought = pattern.raw().replace("*", "");
-    return SampleLines.edited(raw, sought, sample -> rest(regex, sample));
+    return SampleLines.editPartlyKnownText(
+        raw, sought, sample -> remainderAfterMatch(regex, sample));
   }
 
-  private String rest(Regex regex, String text) {
+  private String remainderAfterMatch(Regex regex, String text) {
     Matcher matcher = regex.matcher(text, run.budget);
     return matcher.matches() ? matcher.group(1) : text;
   }
 
   /** Evaluates {@code ${name:offset}} or {@code ${name:offset:length}}. */
   private String substring(ParameterExpansion parameter, String raw) {
-    String[] range = expansion.text(parameter.operand()).split(":", 2);
+    String[] range = expansion.expandToText(parameter.operand()).split(":", 2);
     Long from = expansion.calculate(range[0]);
     Long length = range.length == 1 ? (Long) Long.MAX_VALUE : expansion.calculate(range[1]);
     if (from == null || length == null || !ShellText.isKnown(raw)) {

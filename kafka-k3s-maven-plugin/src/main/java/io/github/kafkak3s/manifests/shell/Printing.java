@@ -33,7 +33,7 @@ record Printing(RunState run) {
         out = out.plus(Content.of(" ", position));
       }
       mayVanish = isAny;
-      out = out.plus(located(text, argument, position));
+      out = out.plus(withSourceLines(text, argument, position));
     }
     run.write(isOpen ? out : out.plus(Content.of("\n", run.position())));
   }
@@ -42,7 +42,7 @@ record Printing(RunState run) {
    * Attaches source locations to printed text. If the text has as many newlines as the script word
    * that produced it, each output line points to its own script line.
    */
-  private Content located(String text, ShellField argument, ScriptLine position) {
+  private Content withSourceLines(String text, ShellField argument, ScriptLine position) {
     String[] parts = text.split("\n", -1);
     if (parts.length == 1 || parts.length - 1 != argument.breaks) {
       return Content.of(text, position);
@@ -59,7 +59,7 @@ record Printing(RunState run) {
 
   /** Simulates {@code printf}. Only literal text and {@code %s} are supported in the format. */
   void printf(List<ShellField> arguments) {
-    List<String> words = SimpleCommands.texts(arguments);
+    List<String> words = SimpleCommands.rawTextsOf(arguments);
     run.state.status = 0;
     String format = words.isEmpty() ? "%" : words.get(0).replace("\\n", "\n");
     String[] texts = format.split("%s", -1);
@@ -68,7 +68,7 @@ record Printing(RunState run) {
       run.unresolved("the format of printf");
       run.write(Content.unknown(run.position()));
       if (words.contains("-v")) {
-        run.forgetAll(String.join(" ", words));
+        run.markVariablesUnknown(String.join(" ", words));
       }
       return;
     }
@@ -81,7 +81,7 @@ record Printing(RunState run) {
         out.append(values.hasNext() ? values.next() : "").append(texts[i]);
       }
     } while (texts.length > 1 && values.hasNext());
-    String text = run.budget.text(ShellText.squeezed(out.toString()));
-    run.write(located(text, arguments.get(0), run.position()));
+    String text = run.budget.chargeForText(ShellText.collapseUnknownParts(out.toString()));
+    run.write(withSourceLines(text, arguments.get(0), run.position()));
   }
 }

@@ -31,7 +31,7 @@ final class Programs {
   private Programs() {}
 
   /** Returns the base name of a program path. */
-  static String name(String path) {
+  static String baseName(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 

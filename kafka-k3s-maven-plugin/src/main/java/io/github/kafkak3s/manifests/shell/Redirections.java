@@ -30,23 +30,24 @@ record Redirections(RunState run, Expansion expansion) {
     run.line = redirect.line();
     ShellState state = run.state;
     if (redirect.here() != null) {
-      state.in = expansion.here(redirect.here().lines);
+      state.in = expansion.expandHereDocument(redirect.here().lines);
       return;
     }
-    String target = expansion.text(redirect.target());
+    String target = expansion.expandToText(redirect.target());
     String operator = redirect.operator();
     boolean isOutput = redirect.descriptor() == -1 || redirect.descriptor() == 1;
     switch (operator) {
       case "<<<" -> state.in = Content.of(target + "\n", run.position());
       case "<" ->
-        state.in = target.equals("/dev/null") ? Content.EMPTY : run.fileOrUnknown(run.path(target));
+        state.in =
+            target.equals("/dev/null") ? Content.EMPTY : run.fileOrUnknown(run.resolvePath(target));
       case "<&", "<>" -> state.in = Content.LOST;
       default -> {
         boolean isDescriptor = operator.equals(">&") && target.matches("[0-9-]");
         if (isDescriptor && isOutput && !target.equals("1")) {
           state.out = null;
         } else if (!isDescriptor) {
-          String opened = opened(target, operator.endsWith(">>"));
+          String opened = openForWriting(target, operator.endsWith(">>"));
           if (isOutput) {
             state.out = opened;
           } else if (opened != null) {
@@ -58,7 +59,7 @@ record Redirections(RunState run, Expansion expansion) {
   }
 
   /** Opens a file for writing. Returns null if the output is not tracked. */
-  private String opened(String target, boolean appends) {
+  private String openForWriting(String target, boolean appends) {
     if (target.equals("/dev/stdout")) {
       return run.state.out;
     }
@@ -66,7 +67,7 @@ record Redirections(RunState run, Expansion expansion) {
         || target.startsWith("/proc/")) {
       return null;
     }
-    String path = run.path(target);
+    String path = run.resolvePath(target);
     if (!RunState.isFile(path)) {
       run.unresolved("which file is written here");
       return null;

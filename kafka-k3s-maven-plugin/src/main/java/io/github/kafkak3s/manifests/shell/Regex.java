@@ -62,7 +62,7 @@ final class Regex {
   }
 
   /** Returns whether Java's first match is also the longest match, as POSIX requires. */
-  boolean isExact() {
+  boolean findsLongestMatch() {
     return !alternates;
   }
 
@@ -106,12 +106,14 @@ final class Regex {
           c = text.charAt(at++);
         }
         boolean special = "(){}|+?".indexOf(c) >= 0 && escaped != extended;
-        isFollowed = special || !escaped && c == '*' ? operator(c) : escaped ? escape(c) : plain(c);
+        isFollowed = special || !escaped && c == '*'
+            ? translateOperator(c)
+            : escaped ? translateEscape(c) : translateUnescapedCharacter(c);
       }
       return isFollowed && open == 0;
     }
 
-    private boolean operator(char c) {
+    private boolean translateOperator(char c) {
       boolean repeats = "*+?".indexOf(c) >= 0;
       open += c == '(' ? 1 : c == ')' ? -1 : 0;
       alternates |= c == '|';
@@ -123,21 +125,21 @@ final class Regex {
       return isFollowed;
     }
 
-    private boolean escape(char c) {
+    private boolean translateEscape(char c) {
       isUnit = true;
       isStart = false;
       out.append('\\').append(c);
       return "sSwW".indexOf(c) >= 0 || c < 0x80 && !Cursor.isNamePart(c) && "<>`'".indexOf(c) < 0;
     }
 
-    private boolean plain(char c) {
+    private boolean translateUnescapedCharacter(char c) {
       // In a basic regular expression, ^ and $ are anchors only at the start and end.
       boolean isAnchor = c == '^' && (extended || isStart)
           || c == '$' && (extended || at == text.length() || isBeforeEnd());
       isUnit = !isAnchor;
       isStart = false;
       if (c == '[') {
-        return set();
+        return translateBracketExpression();
       }
       if (isAnchor) {
         out.append(c == '^' ? "^" : "\\z");
@@ -155,7 +157,7 @@ final class Regex {
      * Translates a bracket expression. Character classes and escapes are unsupported, but a
      * backslash before {@code s} is a literal.
      */
-    private boolean set() {
+    private boolean translateBracketExpression() {
       boolean isNegated = text.startsWith("^", at);
       at += isNegated ? 1 : 0;
       int end = text.indexOf(']', at + 1);

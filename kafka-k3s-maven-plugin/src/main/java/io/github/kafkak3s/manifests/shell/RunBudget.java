@@ -26,7 +26,7 @@ final class RunBudget {
     }
   }
 
-  void step() {
+  void countStep() {
     if (++steps > MAX_STEPS) {
       throw new Exhausted("more than " + MAX_STEPS + " steps");
     }
@@ -40,7 +40,7 @@ final class RunBudget {
   }
 
   /** Subtracts the length of a newly built string from the work budget and returns the string. */
-  String text(String text) {
+  String chargeForText(String text) {
     if (text.length() > MAX_TEXT_LENGTH) {
       throw new Exhausted("a text of more than " + MAX_TEXT_LENGTH + " characters");
     }

@@ -121,7 +121,7 @@ final class RunState {
   void skipCode(String what) {
     unresolved(what);
     write(Content.unknown(position()));
-    state.forget();
+    state.markAllUnknown();
     state.status = ShellState.UNKNOWN;
   }
 
@@ -130,14 +130,14 @@ final class RunState {
   }
 
   /** Records why a branch fails. Only the first reason is kept. */
-  void fails(String what) {
+  void recordFailure(String what) {
     if (failure == null) {
       failure = new Issue(position().place(), what);
     }
   }
 
   /** Records a program invocation, ignoring repetitions by a loop. */
-  void list(Command command) {
+  void recordCommand(Command command) {
     int first = Math.max(0, commands.size() - 30);
     for (Command other : commands.subList(first, commands.size())) {
       if (other.isSameCall(command)) {
@@ -148,9 +148,9 @@ final class RunState {
   }
 
   /** Records a program that becomes the container's main process, once per invocation. */
-  void start(Command command) {
-    ScriptRun.Start start =
-        new ScriptRun.Start(command, environment(state), unset(state), files(state));
+  void recordMainProcess(Command command) {
+    ScriptRun.Start start = new ScriptRun.Start(
+        command, environment(state), unsetVariableNames(state), writtenFiles(state));
     for (int i = 0; i < starts.size(); i++) {
       if (starts.get(i).command().isSameCall(command)) {
         starts.set(i, start);
@@ -164,11 +164,11 @@ final class RunState {
 
   ShellVariable variable(String name) {
     ShellVariable variable = state.variables.get(name);
-    return variable == null ? unlisted(name) : variable;
+    return variable == null ? assumedVariable(name) : variable;
   }
 
   /** Returns the assumed state of a variable that the script has not set. */
-  ShellVariable unlisted(String name) {
+  ShellVariable assumedVariable(String name) {
     if (name.equals("IFS") || SHELL_VARIABLES.contains(name)) {
       return ShellVariable.of(name.equals("IFS") ? DEFAULT_IFS : ShellText.ANY);
     }
@@ -178,26 +178,26 @@ final class RunState {
   }
 
   void assign(String name, String raw) {
-    ShellVariable changed = variable(name).with(budget.text(raw));
+    ShellVariable changed = variable(name).with(budget.chargeForText(raw));
     state.variables.put(name, state.allexport ? changed.with(ShellVariable.Export.YES) : changed);
   }
 
   /** Marks the value of a variable as unknown. */
-  void forget(String name) {
-    state.variables.put(name, variable(name).forgotten());
+  void markVariableUnknown(String name) {
+    state.variables.put(name, variable(name).withUnknownValue());
   }
 
   /** Marks all variables named in an expression as unknown. */
-  void forgetAll(String expression) {
+  void markVariablesUnknown(String expression) {
     for (String word : expression.split("\\W+")) {
       if (Shell.isName(word)) {
-        forget(word);
+        markVariableUnknown(word);
       }
     }
   }
 
   /** Returns the content of a file, or null if it is unknown. */
-  Content file(String path) {
+  Content fileContent(String path) {
     Content written = state.files.get(path);
     if (written != null) {
       return written;
@@ -208,12 +208,12 @@ final class RunState {
 
   /** Returns the content of a file, or a placeholder for unknown lines. */
   Content fileOrUnknown(String path) {
-    Content content = file(path);
+    Content content = fileContent(path);
     return content == null ? Content.unknown(position()) : content;
   }
 
   /** Creates an internal pipe and returns its name. */
-  String pipe() {
+  String createPipe() {
     String name = "|" + ++pipes;
     state.files.put(name, Content.EMPTY);
     return name;
@@ -223,13 +223,13 @@ final class RunState {
   void write(Content content) {
     if (state.out != null && content.length() > 0) {
       Content before = state.files.getOrDefault(state.out, Content.EMPTY);
-      budget.text(before.raw());
+      budget.chargeForText(before.raw());
       state.files.put(state.out, before.plus(content));
     }
   }
 
   /** Returns the absolute path, with {@code .} and {@code ..} resolved. */
-  String path(String raw) {
+  String resolvePath(String raw) {
     String joined =
         raw.startsWith("/") || raw.startsWith(ShellText.ANY) ? raw : state.directory + "/" + raw;
     if (!joined.contains("//") && !joined.contains("/.") && !joined.endsWith("/")) {
@@ -249,23 +249,23 @@ final class RunState {
 
   /** Returns whether a path identifies a single file, meaning that its last segment is known. */
   static boolean isFile(String path) {
-    return !path.isEmpty() && ShellText.isKnown(Programs.name(path));
+    return !path.isEmpty() && ShellText.isKnown(Programs.baseName(path));
   }
 
   /** Merges the states of two branches. A branch that has exited is passed as null. */
-  ShellState merged(ShellState one, ShellState other) {
+  ShellState mergeBranches(ShellState one, ShellState other) {
     if (one == null || other == null) {
       return one == null ? other : one;
     }
     ShellState before = state;
     state = one;
     budget.work(16L * (one.variables.size() + one.files.size()));
-    one.mergeWith(other, this::unlisted, this::unwritten);
+    one.mergeWith(other, this::assumedVariable, this::originalFileContent);
     state = before;
     return one;
   }
 
-  private Content unwritten(String path) {
+  private Content originalFileContent(String path) {
     LocatedText mounted = input.files().get(path);
     return mounted == null ? Content.unknown(position()) : Content.of(mounted);
   }
@@ -284,7 +284,7 @@ final class RunState {
     return environment;
   }
 
-  private static Set<String> unset(ShellState state) {
+  private static Set<String> unsetVariableNames(ShellState state) {
     Set<String> unset = new HashSet<>();
     for (Map.Entry<String, ShellVariable> each : state.variables.entrySet()) {
       if (each.getValue().equals(ShellVariable.UNSET)) {
@@ -295,12 +295,12 @@ final class RunState {
   }
 
   /** Returns the files that the script has written. */
-  SortedMap<String, LocatedText> files(ShellState state) {
+  SortedMap<String, LocatedText> writtenFiles(ShellState state) {
     SortedMap<String, LocatedText> files = new TreeMap<>();
     for (Map.Entry<String, Content> each : state.files.entrySet()) {
       String path = each.getKey();
       if (!path.startsWith("|") && !path.startsWith("/dev/")) {
-        files.put(ShellText.ofRaw(path).toString(), each.getValue().located());
+        files.put(ShellText.ofRaw(path).toString(), each.getValue().toLocatedText());
       }
     }
     return files;

@@ -19,7 +19,7 @@ final class SampleLines {
    *
    * @param sought the text that the edit searches for; its substrings are added to the samples
    */
-  static String edited(String line, String sought, UnaryOperator<String> edit) {
+  static String editPartlyKnownText(String line, String sought, UnaryOperator<String> edit) {
     List<String> texts = new ArrayList<>(TEXTS);
     int length = Math.min(sought.length(), 20);
     for (int i = 0; i < length; i++) {
@@ -36,7 +36,7 @@ final class SampleLines {
       String result = edit.apply(sample);
       changes |= result != null;
       result = result == null ? sample : result;
-      merged = merged == null ? result : ShellText.merged(merged, result);
+      merged = merged == null ? result : ShellText.mergeAlternatives(merged, result);
     }
     return changes ? merged : null;
   }

@@ -38,22 +38,23 @@ record Sed(RunState run, Filters filters) {
         files.add(argument);
       }
     }
-    List<Edit> all = new SedReader(script.toString(), extended).edits();
+    List<Edit> all = new SedReader(script.toString(), extended).parseEdits();
     if (!isFollowed || all == null) {
-      return lost(inPlace ? files : List.of(), script.toString().strip().replace("\n", "; "));
+      return handleUnsupportedScript(
+          inPlace ? files : List.of(), script.toString().strip().replace("\n", "; "));
     }
     boolean known = true;
     for (String file : files) {
-      known &= run.file(run.path(file)) != null;
+      known &= run.fileContent(run.resolvePath(file)) != null;
     }
     int status = known ? 0 : ShellState.UNKNOWN;
     if (!inPlace) {
-      return new Filters.Result(edited(filters.read(files), all), status);
+      return new Filters.Result(applyEdits(filters.read(files), all), status);
     }
     for (String file : files) {
-      String path = run.path(file);
+      String path = run.resolvePath(file);
       if (RunState.isFile(path)) {
-        run.state.files.put(path, edited(run.fileOrUnknown(path), all));
+        run.state.files.put(path, applyEdits(run.fileOrUnknown(path), all));
       } else {
         run.unresolved("which file is changed here");
       }
@@ -61,17 +62,17 @@ record Sed(RunState run, Filters filters) {
     return new Filters.Result(Content.EMPTY, status);
   }
 
-  private Filters.Result lost(List<String> changed, String what) {
+  private Filters.Result handleUnsupportedScript(List<String> changed, String what) {
     for (String file : changed) {
-      String path = run.path(file);
-      if (run.file(path) != null) {
+      String path = run.resolvePath(file);
+      if (run.fileContent(path) != null) {
         run.state.files.put(path, Content.unknown(run.position()));
       }
     }
-    return filters.notUnderstood("sed " + ShellText.ofRaw(what));
+    return filters.unsupportedResult("sed " + ShellText.ofRaw(what));
   }
 
-  private Content edited(Content input, List<Edit> edits) {
+  private Content applyEdits(Content input, List<Edit> edits) {
     List<String> lines = input.lines();
     Content.Lines out = new Content.Lines();
     for (int i = 0; i < lines.size(); i++) {
@@ -79,7 +80,7 @@ record Sed(RunState run, Filters filters) {
       ScriptLine position = input.position(i);
       for (int e = 0; line != null && e < edits.size(); e++) {
         run.budget.work(line.length() + 8L);
-        String changed = line.equals(ShellText.ANY) ? null : changed(edits.get(e), line);
+        String changed = line.equals(ShellText.ANY) ? null : editLine(edits.get(e), line);
         if (changed != null && edits.get(e).text() == null) {
           line = ShellText.isKnown(line) ? null : ShellText.ANY;
         } else if (changed != null) {
@@ -91,17 +92,17 @@ record Sed(RunState run, Filters filters) {
         out.add(line, position);
       }
     }
-    return out.content().endingLike(input);
+    return out.content().withSameFinalNewlineAs(input);
   }
 
   /** Returns the edited line, or null if the pattern does not match. */
-  private String changed(Edit edit, String line) {
+  private String editLine(Edit edit, String line) {
     return ShellText.isKnown(line)
-        ? substituted(edit, line)
-        : SampleLines.edited(line, "", sample -> substituted(edit, sample));
+        ? substituteMatches(edit, line)
+        : SampleLines.editPartlyKnownText(line, "", sample -> substituteMatches(edit, sample));
   }
 
-  private String substituted(Edit edit, String line) {
+  private String substituteMatches(Edit edit, String line) {
     Matcher matcher = edit.regex().matcher(line, run.budget);
     if (!matcher.find()) {
       return null;
@@ -114,18 +115,21 @@ record Sed(RunState run, Filters filters) {
     do {
       out.append(line, from, matcher.start());
       int start = out.length();
-      replacement(edit.text(), matcher, out);
+      appendReplacement(edit.text(), matcher, out);
       if (!edit.isCertain()) {
-        out.replace(start, out.length(), ShellText.merged(matcher.group(), out.substring(start)));
+        out.replace(
+            start,
+            out.length(),
+            ShellText.mergeAlternatives(matcher.group(), out.substring(start)));
       }
       from = matcher.end();
       run.budget.work(out.length());
     } while (edit.global() && matcher.find());
-    return run.budget.text(
-        ShellText.squeezed(out.append(line, from, line.length()).toString()));
+    return run.budget.chargeForText(
+        ShellText.collapseUnknownParts(out.append(line, from, line.length()).toString()));
   }
 
-  private static void replacement(String text, Matcher matcher, StringBuilder out) {
+  private static void appendReplacement(String text, Matcher matcher, StringBuilder out) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '&') {

@@ -21,12 +21,13 @@ final class SedReader {
   }
 
   /** Returns the commands, or null if any command is unsupported. */
-  List<Edit> edits() {
+  List<Edit> parseEdits() {
     List<Edit> edits = new ArrayList<>();
     for (skip(" \t\n;"); at < text.length(); skip(" \t\n;")) {
       char name = text.charAt(at++);
-      Edit next =
-          name == '/' ? deletion() : name == 's' && at < text.length() ? substitution() : null;
+      Edit next = name == '/'
+          ? parseDeletion()
+          : name == 's' && at < text.length() ? parseSubstitution() : null;
       if (next == null) {
         return null;
       }
@@ -42,7 +43,7 @@ final class SedReader {
   }
 
   /** Reads up to and including a delimiter. Returns null if the delimiter is missing. */
-  private String part(char delimiter) {
+  private String readToDelimiter(char delimiter) {
     StringBuilder part = new StringBuilder();
     while (at < text.length()) {
       char c = text.charAt(at++);
@@ -67,18 +68,18 @@ final class SedReader {
     return at >= text.length() || text.charAt(at) == ';' || text.charAt(at) == '\n';
   }
 
-  private Edit deletion() {
-    String body = part('/');
+  private Edit parseDeletion() {
+    String body = readToDelimiter('/');
     Regex regex = body == null ? null : Regex.of(body, extended);
     skip(" \t");
     boolean deletes = text.startsWith("d", at++);
     return regex != null && deletes && isEnd() ? new Edit(regex, null, false, true) : null;
   }
 
-  private Edit substitution() {
+  private Edit parseSubstitution() {
     char delimiter = text.charAt(at++);
-    String body = part(delimiter);
-    String replacement = body == null ? null : part(delimiter);
+    String body = readToDelimiter(delimiter);
+    String replacement = body == null ? null : readToDelimiter(delimiter);
     if (replacement == null
         || delimiter == ShellText.GAP
         || body.isEmpty()
@@ -92,7 +93,7 @@ final class SedReader {
     }
     // An unknown part of the sed pattern could match any text, so replace it with ".*".
     Regex regex = Regex.of(body.replace(ShellText.ANY, ".*"), extended);
-    return regex == null || !regex.isExact()
+    return regex == null || !regex.findsLongestMatch()
         ? null
         : new Edit(regex, replacement, global, ShellText.isKnown(body));
   }

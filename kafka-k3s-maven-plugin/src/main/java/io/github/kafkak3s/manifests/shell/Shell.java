@@ -50,35 +50,35 @@ public final class Shell {
     run.state = first;
     try {
       flags.apply(first);
-      interpreter.script(script);
+      interpreter.executeScript(script);
     } catch (RunBudget.Exhausted exhausted) {
       run.unresolved("a script that takes " + exhausted.getMessage());
-      return exhausted(run, run.state == null ? first : run.state);
+      return resultAfterExceededLimit(run, run.state == null ? first : run.state);
     }
     if (run.state != null) {
       if (run.state.hasFailed()) {
-        run.fails("its last command fails");
+        run.recordFailure("its last command fails");
       }
       interpreter.exits.ended.add(run.state);
     }
-    return result(run, interpreter.exits, first);
+    return buildResult(run, interpreter.exits, first);
   }
 
-  private static ScriptRun result(RunState run, Interpreter.Exits exits, ShellState first) {
+  private static ScriptRun buildResult(RunState run, Interpreter.Exits exits, ShellState first) {
     ShellState last = null;
     boolean fails = exits.replaced.isEmpty();
     for (ShellState each : exits.replaced) {
-      last = run.merged(last, each);
+      last = run.mergeBranches(last, each);
     }
     for (ShellState each : exits.ended) {
       if (!each.hasFailed()) {
-        last = run.merged(last, each);
+        last = run.mergeBranches(last, each);
         fails = false;
       }
     }
     if (last == null) {
       for (ShellState each : exits.ended) {
-        last = run.merged(last, each);
+        last = run.mergeBranches(last, each);
       }
     }
     ShellState end = last == null ? first : last;
@@ -87,17 +87,17 @@ public final class Shell {
         how,
         run.starts,
         run.environment(end),
-        run.files(end),
+        run.writtenFiles(end),
         run.commands,
         run.unresolved(),
         end.anyMayBeSet,
         how == End.FAILS ? Optional.ofNullable(run.failure) : Optional.empty());
   }
 
-  private static ScriptRun exhausted(RunState run, ShellState state) {
+  private static ScriptRun resultAfterExceededLimit(RunState run, ShellState state) {
     SortedMap<String, ShellText> environment = run.environment(state);
     environment.replaceAll((name, value) -> ShellText.unknown());
-    SortedMap<String, LocatedText> files = run.files(state);
+    SortedMap<String, LocatedText> files = run.writtenFiles(state);
     files.replaceAll((path, file) -> LocatedText.of(ShellText.unknown(), line -> file.place()));
     return new ScriptRun(
         End.UNKNOWN,

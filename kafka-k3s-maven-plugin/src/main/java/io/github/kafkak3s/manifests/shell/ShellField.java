@@ -29,7 +29,7 @@ final class ShellField {
   }
 
   String raw() {
-    return ShellText.squeezed(raw.toString());
+    return ShellText.collapseUnknownParts(raw.toString());
   }
 
   boolean isEmpty() {

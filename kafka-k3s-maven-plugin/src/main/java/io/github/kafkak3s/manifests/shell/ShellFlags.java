@@ -30,7 +30,7 @@ public record ShellFlags(String letters, int count) {
         letters.append(flag, 1, flag.length());
       }
       if (!isLong && flag.endsWith("o") && at < words.size()) {
-        letters.append(letter(words.get(at++)));
+        letters.append(letterForOption(words.get(at++)));
       }
     }
     return new ShellFlags(letters.toString(), at);
@@ -52,7 +52,7 @@ public record ShellFlags(String letters, int count) {
    * Returns the flag letter for a {@code set -o} option, or an empty string if the option is
    * irrelevant here.
    */
-  static String letter(String option) {
+  static String letterForOption(String option) {
     return switch (option) {
       case "errexit" -> "e";
       case "nounset" -> "u";

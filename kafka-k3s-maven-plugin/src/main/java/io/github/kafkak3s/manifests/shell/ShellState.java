@@ -91,8 +91,8 @@ final class ShellState {
   }
 
   /** Marks all variables and functions as unknown, after code that may have changed any of them. */
-  void forget() {
-    variables.replaceAll((name, variable) -> variable.forgotten());
+  void markAllUnknown() {
+    variables.replaceAll((name, variable) -> variable.withUnknownValue());
     functions.replaceAll((name, body) -> Body.UNKNOWN);
     anyMayBeSet = true;
     wordsUnknown = true;
@@ -102,9 +102,9 @@ final class ShellState {
    * Marks as unknown the variables that differ from {@code before} and the files that differ from
    * {@code earlier}.
    */
-  void forgetChanges(ShellState before, Map<String, Content> earlier, ScriptLine position) {
+  void markChangesUnknown(ShellState before, Map<String, Content> earlier, ScriptLine position) {
     variables.replaceAll((name, variable) ->
-        variable.equals(before.variables.get(name)) ? variable : variable.forgotten());
+        variable.equals(before.variables.get(name)) ? variable : variable.withUnknownValue());
     files.replaceAll(
         (path, content) -> content.equals(earlier.get(path)) ? content : Content.unknown(position));
     wordsUnknown |= !words.equals(before.words);
@@ -122,7 +122,7 @@ final class ShellState {
   }
 
   /** Fills in unknown variable values from the given known values. */
-  void learn(Map<String, ShellVariable> known) {
+  void fillInUnknownValues(Map<String, ShellVariable> known) {
     known.forEach((name, variable) -> {
       ShellVariable mine = variables.get(name);
       boolean isBetter = mine != null
@@ -137,7 +137,7 @@ final class ShellState {
   }
 
   /** Returns the exit status negated by {@code !}. */
-  static int inverted(int status) {
+  static int negateStatus(int status) {
     return status == UNKNOWN ? UNKNOWN : status == 0 ? 1 : 0;
   }
 
@@ -156,7 +156,7 @@ final class ShellState {
       mine = mine == null ? unlisted.apply(name) : mine;
       ShellVariable its = other.variables.get(name);
       its = its == null ? unlisted.apply(name) : its;
-      variables.put(name, ShellVariable.merged(mine, its));
+      variables.put(name, ShellVariable.mergeBranches(mine, its));
     }
     for (String name : union(functions.keySet(), other.functions.keySet())) {
       Body mine = functions.get(name);
@@ -170,7 +170,7 @@ final class ShellState {
       if (mine != its) {
         files.put(
             path,
-            Content.merged(
+            Content.mergeBranches(
                 mine == null ? unwritten.apply(path) : mine,
                 its == null ? unwritten.apply(path) : its));
       }
@@ -179,7 +179,7 @@ final class ShellState {
     if (in != other.in) {
       in = Content.LOST;
     }
-    directory = ShellText.merged(directory, other.directory);
+    directory = ShellText.mergeAlternatives(directory, other.directory);
     status = status == other.status ? status : hasFailed() && other.hasFailed() ? FAILED : UNKNOWN;
     errexit &= other.errexit;
     nounset &= other.nounset;

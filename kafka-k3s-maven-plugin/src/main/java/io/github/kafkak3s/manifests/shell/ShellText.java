@@ -47,7 +47,9 @@ public final class ShellText {
 
   /** Creates a text from its raw form, in which each NUL character marks an unknown part. */
   public static ShellText ofRaw(String raw) {
-    return raw.isEmpty() ? EMPTY : raw.equals(ANY) ? UNKNOWN : new ShellText(squeezed(raw));
+    return raw.isEmpty()
+        ? EMPTY
+        : raw.equals(ANY) ? UNKNOWN : new ShellText(collapseUnknownParts(raw));
   }
 
   /** Returns the concatenation of this text and another. */
@@ -60,12 +62,12 @@ public final class ShellText {
     return isKnown(raw);
   }
 
-  public Optional<String> known() {
+  public Optional<String> valueIfKnown() {
     return isKnown() ? Optional.of(raw) : Optional.empty();
   }
 
   /** Returns the text with each unknown part replaced by the given placeholder. */
-  public String shown(String unknownPart) {
+  public String renderWithPlaceholder(String unknownPart) {
     return raw.replace(ANY, unknownPart);
   }
 
@@ -96,7 +98,7 @@ public final class ShellText {
   }
 
   /** Collapses adjacent unknown parts into one. */
-  static String squeezed(String raw) {
+  static String collapseUnknownParts(String raw) {
     if (!raw.contains("\0\0")) {
       return raw;
     }
@@ -110,7 +112,7 @@ public final class ShellText {
   }
 
   /** Returns the common prefix and suffix of two texts, with an unknown part between them. */
-  static String merged(String one, String other) {
+  static String mergeAlternatives(String one, String other) {
     if (one.equals(other)) {
       return one;
     }
@@ -124,7 +126,7 @@ public final class ShellText {
         && one.charAt(one.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
       tail++;
     }
-    return squeezed(one.substring(0, head) + GAP + one.substring(one.length() - tail));
+    return collapseUnknownParts(one.substring(0, head) + GAP + one.substring(one.length() - tail));
   }
 
   @Override
@@ -140,6 +142,6 @@ public final class ShellText {
   /** Returns the text with {@code <unknown>} for each unknown part. */
   @Override
   public String toString() {
-    return shown(PLACEHOLDER);
+    return renderWithPlaceholder(PLACEHOLDER);
   }
 }

@@ -30,11 +30,11 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
   }
 
   /** Returns a copy whose value is unknown. */
-  ShellVariable forgotten() {
+  ShellVariable withUnknownValue() {
     return new ShellVariable(ShellText.ANY, export, true);
   }
 
-  static ShellVariable merged(ShellVariable one, ShellVariable other) {
+  static ShellVariable mergeBranches(ShellVariable one, ShellVariable other) {
     if (one.equals(other)) {
       return one;
     }
@@ -44,7 +44,7 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
       return new ShellVariable(null, export, false);
     }
     return new ShellVariable(
-        isUnset ? ShellText.ANY : ShellText.merged(one.value, other.value),
+        isUnset ? ShellText.ANY : ShellText.mergeAlternatives(one.value, other.value),
         export,
         isUnset || one.maybeUnset || other.maybeUnset);
   }

@@ -26,7 +26,7 @@ final class SimpleCommands {
   void run(Simple command) {
     run.line = command.line();
     run.substitutionStatus = 0;
-    List<ShellField> fields = interpreter.expansion.fields(command.words());
+    List<ShellField> fields = interpreter.expansion.expandToFields(command.words());
     if (fields.isEmpty() && command.declared().isEmpty()) {
       assign(command);
       return;
@@ -45,7 +45,7 @@ final class SimpleCommands {
     List<ShellField> arguments = fields.subList(Math.min(1, fields.size()), fields.size());
     ShellState.Body function = run.state.functions.get(name);
     if (function != null) {
-      interpreter.call(function, texts(arguments), hasUnknownWordCount(arguments));
+      interpreter.call(function, rawTextsOf(arguments), hasUnknownWordCount(arguments));
     } else if (!builtins.run(name, arguments, command.declared())) {
       launcher.run(fields);
     }
@@ -58,7 +58,7 @@ final class SimpleCommands {
     }
   }
 
-  static List<String> texts(List<ShellField> fields) {
+  static List<String> rawTextsOf(List<ShellField> fields) {
     List<String> texts = new ArrayList<>(fields.size());
     for (ShellField field : fields) {
       texts.add(field.raw());
@@ -86,9 +86,9 @@ final class SimpleCommands {
    */
   void assign(Assignment assignment) {
     String name = assignment.name();
-    String value = interpreter.expansion.text(assignment.value());
+    String value = interpreter.expansion.expandToText(assignment.value());
     ShellVariable old = run.variable(name);
     boolean extended = assignment.appends() && old.value() != null;
-    run.assign(name, ShellText.squeezed(extended ? old.value() + value : value));
+    run.assign(name, ShellText.collapseUnknownParts(extended ? old.value() + value : value));
   }
 }

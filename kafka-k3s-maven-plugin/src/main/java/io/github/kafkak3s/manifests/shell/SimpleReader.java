@@ -34,7 +34,7 @@ final class SimpleReader {
     words = new WordReader(in);
   }
 
-  Node command() throws SyntaxException {
+  Node parseCommand() throws SyntaxException {
     List<Assignment> assignments = new ArrayList<>();
     List<Word> arguments = new ArrayList<>();
     List<Assignment> declared = new ArrayList<>();
@@ -42,26 +42,26 @@ final class SimpleReader {
     int line = in.line;
     boolean declares = false;
     while (true) {
-      Redirect redirect = redirect();
+      Redirect redirect = parseRedirect();
       if (redirect != null) {
         redirects.add(redirect);
         continue;
       }
-      if (!words.isNext()) {
+      if (!words.isAtWord()) {
         break;
       }
-      Assignment assignment = arguments.isEmpty() || declares ? assignment() : null;
+      Assignment assignment = arguments.isEmpty() || declares ? parseAssignment() : null;
       if (assignment != null) {
         (arguments.isEmpty() ? assignments : declared).add(assignment);
         continue;
       }
-      Word word = words.word();
-      String bare = word.bare();
+      Word word = words.readWord();
+      String bare = word.unquotedLiteralText();
       declares |= arguments.isEmpty() && bare != null && DECLARING.contains(bare);
       arguments.add(word);
     }
     if (assignments.isEmpty() && arguments.isEmpty() && redirects.isEmpty()) {
-      throw in.problem("something unexpected");
+      throw in.syntaxError("something unexpected");
     }
     return new Simple(
         List.copyOf(assignments),
@@ -72,16 +72,16 @@ final class SimpleReader {
   }
 
   /** Parses {@code name=…}. Returns null and consumes nothing if no assignment follows. */
-  private Assignment assignment() throws SyntaxException {
+  private Assignment parseAssignment() throws SyntaxException {
     int at = in.at;
     int line = in.line;
-    String name = in.name();
+    String name = in.readIdentifier();
     Matcher item =
         ITEM.matcher(in.text).region(Math.min(in.at, in.text.length()), in.text.length());
     boolean isItem = !name.isEmpty() && item.lookingAt();
     in.at = isItem ? item.end() : in.at;
-    boolean appends = in.raw() == '+' && in.raw(1) == '=';
-    if (name.isEmpty() || in.raw() != '=' && !appends) {
+    boolean appends = in.peekRaw() == '+' && in.peekRaw(1) == '=';
+    if (name.isEmpty() || in.peekRaw() != '=' && !appends) {
       in.at = at;
       in.line = line;
       return null;
@@ -92,7 +92,7 @@ final class SimpleReader {
       skipList();
       return new Assignment(name, appends, unknown);
     }
-    Word value = words.word();
+    Word value = words.readWord();
     return new Assignment(name, appends, isItem ? unknown : value);
   }
 
@@ -100,26 +100,28 @@ final class SimpleReader {
     for (in.skipBlanks(); !in.tryConsume(")"); in.skipBlanks()) {
       if (in.peek() == '\n') {
         in.take();
-      } else if (Cursor.isMeta(in.peek())) {
-        throw in.problem("no )");
+      } else if (Cursor.isMetacharacter(in.peek())) {
+        throw in.syntaxError("no )");
       } else {
-        words.word();
+        words.readWord();
       }
     }
   }
 
   /** Parses a redirection. Returns null and consumes only whitespace if none follows. */
-  Redirect redirect() throws SyntaxException {
+  Redirect parseRedirect() throws SyntaxException {
     in.skipBlanks();
     int line = in.line;
     int at = in.at;
     int descriptor = -1;
-    if (in.raw() >= '0' && in.raw() <= '9' && (in.raw(1) == '<' || in.raw(1) == '>')) {
+    if (in.peekRaw() >= '0'
+        && in.peekRaw() <= '9'
+        && (in.peekRaw(1) == '<' || in.peekRaw(1) == '>')) {
       descriptor = in.take() - '0';
     }
     String operator = null;
     for (String each : OPERATORS) {
-      if (in.lookingAt(each) && !(each.length() == 1 && in.raw(1) == '(' && descriptor < 0)) {
+      if (in.lookingAt(each) && !(each.length() == 1 && in.peekRaw(1) == '(' && descriptor < 0)) {
         operator = each;
         break;
       }
@@ -130,10 +132,10 @@ final class SimpleReader {
     }
     in.tryConsume(operator);
     in.skipBlanks();
-    if (!words.isNext()) {
-      throw in.problem("nothing after " + operator);
+    if (!words.isAtWord()) {
+      throw in.syntaxError("nothing after " + operator);
     }
-    Word target = words.word();
+    Word target = words.readWord();
     if (!operator.equals("<<") && !operator.equals("<<-")) {
       return new Redirect(descriptor, operator, target, null, line);
     }
@@ -141,7 +143,7 @@ final class SimpleReader {
     boolean quoted = false;
     for (Part part : target.parts()) {
       if (!(part instanceof Literal literal)) {
-        throw in.problem("an expansion in the end marker of a here-document");
+        throw in.syntaxError("an expansion in the end marker of a here-document");
       }
       delimiter.append(literal.text());
       quoted |= literal.quoted();

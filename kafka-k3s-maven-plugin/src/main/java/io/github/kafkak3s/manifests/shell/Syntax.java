@@ -118,7 +118,7 @@ final class Syntax {
     }
 
     /** Returns the text of a word that has no expansions or quotes, or null for any other word. */
-    String bare() {
+    String unquotedLiteralText() {
       return parts.size() == 1 && parts.get(0) instanceof Literal literal && !literal.quoted()
           ? literal.text()
           : null;

@@ -19,7 +19,7 @@ enum TriState {
   }
 
   /** Converts this value to an exit status. */
-  int status() {
+  int toExitStatus() {
     return switch (this) {
       case YES -> 0;
       case NO -> 1;
@@ -28,11 +28,11 @@ enum TriState {
   }
 
   /** Returns whether two raw texts are equal; unknown if either has an unknown part. */
-  static TriState equal(String one, String other) {
+  static TriState areEqual(String one, String other) {
     return ShellText.isKnown(one) && ShellText.isKnown(other) ? of(one.equals(other)) : UNKNOWN;
   }
 
-  static TriState empty(String raw) {
+  static TriState isEmptyText(String raw) {
     return raw.isEmpty() ? YES : raw.equals(ShellText.ANY) ? UNKNOWN : NO;
   }
 }

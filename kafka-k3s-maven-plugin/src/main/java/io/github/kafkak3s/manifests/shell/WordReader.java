@@ -55,64 +55,64 @@ record WordReader(Cursor in) {
       }
     }
 
-    Word word(int line) {
+    Word readWord(int line) {
       flush();
       return new Word(List.copyOf(parts), line, breaks);
     }
   }
 
   /** Parses a word up to whitespace, a newline or an operator. */
-  Word word() throws SyntaxException {
+  Word readWord() throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();
-    while (isNext()) {
-      if (isProcess()) {
+    while (isAtWord()) {
+      if (isAtProcessSubstitution()) {
         char direction = in.take();
-        parenthesized();
+        parseParenthesizedBlock();
         parts.add(new UnknownPart(direction + "( )", false));
       } else {
-        part(parts);
+        parseUnquotedPart(parts);
       }
     }
-    return parts.word(line);
+    return parts.readWord(line);
   }
 
   /** Returns whether a word comes next. */
-  boolean isNext() {
-    return !Cursor.isMeta(in.peek()) || isProcess();
+  boolean isAtWord() {
+    return !Cursor.isMetacharacter(in.peek()) || isAtProcessSubstitution();
   }
 
-  private boolean isProcess() {
-    return (in.peek() == '<' || in.peek() == '>') && in.raw(1) == '(';
+  private boolean isAtProcessSubstitution() {
+    return (in.peek() == '<' || in.peek() == '>') && in.peekRaw(1) == '(';
   }
 
   /** Parses up to the first unnested character in {@code ends}, without consuming it. */
-  private Word until(String ends, boolean inQuotes) throws SyntaxException {
+  private Word parseWordUntil(String ends, boolean inQuotes) throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();
     in.enter();
     while (ends.indexOf(in.peek()) < 0) {
       if (in.atEnd()) {
-        throw in.problem("no " + ends.charAt(ends.length() - 1));
+        throw in.syntaxError("no " + ends.charAt(ends.length() - 1));
       }
       if (inQuotes) {
-        quotedPart(parts, true);
+        parseQuotedPart(parts, true);
       } else {
-        part(parts);
+        parseUnquotedPart(parts);
       }
     }
     in.leave();
-    return parts.word(line);
+    return parts.readWord(line);
   }
 
-  private void part(Parts parts) throws SyntaxException {
+  private void parseUnquotedPart(Parts parts) throws SyntaxException {
     switch (in.peek()) {
       case '\'' -> {
         in.take();
         parts.add(new Literal("", true));
-        while (in.raw() != '\'') {
-          if (in.raw() == Cursor.END) {
-            throw in.problem("no closing '");
+        while (in.peekRaw() != '\'') {
+          if (in.peekRaw() == Cursor.END) {
+            throw in.syntaxError("no closing '");
           }
           parts.add(in.take(), true);
         }
@@ -120,11 +120,11 @@ record WordReader(Cursor in) {
       }
       case '"' -> {
         in.take();
-        doubleQuoted(parts);
+        parseDoubleQuoted(parts);
       }
       case '\\' -> {
         char escape = in.take();
-        parts.add(in.raw() == Cursor.END ? escape : in.take(), true);
+        parts.add(in.peekRaw() == Cursor.END ? escape : in.take(), true);
       }
       case '{' -> {
         Matcher braces = BRACES.matcher(in.text).region(in.at, in.text.length());
@@ -135,20 +135,20 @@ record WordReader(Cursor in) {
           parts.add(in.take(), false);
         }
       }
-      case '$' -> dollar(parts, false);
-      case '`' -> backticks(parts, false);
+      case '$' -> parseDollarExpansion(parts, false);
+      case '`' -> parseBackticks(parts, false);
       default -> parts.add(in.take(), false);
     }
   }
 
-  private void doubleQuoted(Parts parts) throws SyntaxException {
+  private void parseDoubleQuoted(Parts parts) throws SyntaxException {
     parts.add(new Literal("", true));
     in.enter();
     while (in.peek() != '"') {
       if (in.atEnd()) {
-        throw in.problem("no closing \"");
+        throw in.syntaxError("no closing \"");
       }
-      quotedPart(parts, true);
+      parseQuotedPart(parts, true);
     }
     in.take();
     in.leave();
@@ -158,11 +158,11 @@ record WordReader(Cursor in) {
    * Parses one part of a double-quoted string or of a here-document. In a here-document, double
    * quotes are literal.
    */
-  private void quotedPart(Parts parts, boolean inQuotes) throws SyntaxException {
+  private void parseQuotedPart(Parts parts, boolean inQuotes) throws SyntaxException {
     switch (in.peek()) {
       case '\\' -> {
         in.take();
-        char c = in.raw();
+        char c = in.peekRaw();
         if (c != '$' && c != '`' && c != '\\' && !(inQuotes && c == '"')) {
           parts.add('\\', true);
         }
@@ -177,42 +177,42 @@ record WordReader(Cursor in) {
           parts.add('"', true);
         }
       }
-      case '$' -> dollar(parts, true);
-      case '`' -> backticks(parts, true);
+      case '$' -> parseDollarExpansion(parts, true);
+      case '`' -> parseBackticks(parts, true);
       default -> parts.add(in.take(), true);
     }
   }
 
-  private void dollar(Parts parts, boolean quoted) throws SyntaxException {
+  private void parseDollarExpansion(Parts parts, boolean quoted) throws SyntaxException {
     in.take();
     char c = in.peek();
     if (c == '(') {
       parts.add(
-          in.raw(1) == '('
-              ? new ArithmeticExpansion(arithmetic(), quoted)
-              : new CommandSubstitution(parenthesized(), quoted));
+          in.peekRaw(1) == '('
+              ? new ArithmeticExpansion(parseArithmetic(), quoted)
+              : new CommandSubstitution(parseParenthesizedBlock(), quoted));
     } else if (c == '{') {
       in.take();
       in.enter();
-      parts.add(braced(quoted));
+      parts.add(parseBracedExpansion(quoted));
       in.expect("}");
       in.leave();
     } else if (c == '\'' && !quoted) {
       in.take();
       int start = in.at;
-      while (in.raw() != '\'' && in.raw() != Cursor.END) {
+      while (in.peekRaw() != '\'' && in.peekRaw() != Cursor.END) {
         if (in.take() == '\\') {
           in.take();
         }
       }
       String text = in.text.substring(start, in.at);
       in.expect("'");
-      parts.add(unescaped(text));
+      parts.add(decodeEscapes(text));
     } else if (c == '"' && !quoted) {
       in.take();
-      doubleQuoted(parts);
+      parseDoubleQuoted(parts);
     } else if (Cursor.isNameStart(c)) {
-      parts.add(ParameterExpansion.of(in.name(), quoted));
+      parts.add(ParameterExpansion.of(in.readIdentifier(), quoted));
     } else if (c >= '0' && c <= '9' || isSpecial(c)) {
       parts.add(ParameterExpansion.of(String.valueOf(in.take()), quoted));
     } else {
@@ -221,7 +221,7 @@ record WordReader(Cursor in) {
   }
 
   /** Decodes the escapes of {@code $'text'}. */
-  private static Part unescaped(String text) {
+  private static Part decodeEscapes(String text) {
     String meant = ShellText.ANY;
     try {
       meant = JAVA_ESCAPE.matcher(text).find() ? meant : text.translateEscapes();
@@ -235,54 +235,54 @@ record WordReader(Cursor in) {
     return "@*#?-$!".indexOf(c) >= 0;
   }
 
-  private Block parenthesized() throws SyntaxException {
+  private Block parseParenthesizedBlock() throws SyntaxException {
     in.expect("(");
     in.enter();
-    Block body = new CommandReader(in).block();
+    Block body = new CommandReader(in).parseBlock();
     in.leave();
     in.expect(")");
     return body;
   }
 
   /** Parses {@code ((…))}. */
-  Word arithmetic() throws SyntaxException {
+  Word parseArithmetic() throws SyntaxException {
     int line = in.line;
     in.tryConsume("((");
     Parts parts = new Parts();
     in.enter();
     for (int open = 0; open > 0 || in.peek() != ')'; ) {
       if (in.atEnd()) {
-        throw in.problem("no ))");
+        throw in.syntaxError("no ))");
       }
       open += in.peek() == '(' ? 1 : in.peek() == ')' ? -1 : 0;
-      quotedPart(parts, true);
+      parseQuotedPart(parts, true);
     }
     in.leave();
     in.expect("))");
-    return parts.word(line);
+    return parts.readWord(line);
   }
 
   /** Parses the content of {@code ${ }}. */
-  private Part braced(boolean quoted) throws SyntaxException {
+  private Part parseBracedExpansion(boolean quoted) throws SyntaxException {
     char prefix = in.peek();
     int start = in.at;
-    if ((prefix == '#' || prefix == '!') && in.raw(1) != '}') {
-      until("}", quoted);
+    if ((prefix == '#' || prefix == '!') && in.peekRaw(1) != '}') {
+      parseWordUntil("}", quoted);
       return new UnknownPart("${" + prefix + "…}", quoted && !isList(start));
     }
-    String name = parameterName();
+    String name = parseParameterName();
     if (in.peek() == '}') {
       return ParameterExpansion.of(name, quoted);
     }
     for (String operator : OPERATORS) {
       if (in.tryConsume(operator)) {
         boolean isPattern = operator.charAt(0) == '#' || operator.charAt(0) == '%';
-        Word operand = until("}", operator.equals(":") || quoted && !isPattern);
+        Word operand = parseWordUntil("}", operator.equals(":") || quoted && !isPattern);
         return new ParameterExpansion(name, operator, operand, quoted);
       }
     }
     char operator = in.peek();
-    until("}", false);
+    parseWordUntil("}", false);
     return new UnknownPart("${" + name + operator + "…}", quoted && !isList(start));
   }
 
@@ -294,8 +294,8 @@ record WordReader(Cursor in) {
     return in.text.substring(start, in.at).indexOf('@') >= 0;
   }
 
-  private String parameterName() throws SyntaxException {
-    String name = in.name();
+  private String parseParameterName() throws SyntaxException {
+    String name = in.readIdentifier();
     if (!name.isEmpty()) {
       return name;
     }
@@ -304,21 +304,21 @@ record WordReader(Cursor in) {
       digits.append(in.take());
     }
     if (digits.isEmpty() && !isSpecial(in.peek())) {
-      throw in.problem("a bad substitution");
+      throw in.syntaxError("a bad substitution");
     }
     return digits.isEmpty() ? String.valueOf(in.take()) : digits.toString();
   }
 
-  private void backticks(Parts parts, boolean quoted) throws SyntaxException {
+  private void parseBackticks(Parts parts, boolean quoted) throws SyntaxException {
     in.take();
     int line = in.line;
     StringBuilder body = new StringBuilder();
-    while (in.raw() != '`') {
+    while (in.peekRaw() != '`') {
       char c = in.take();
       if (c == Cursor.END) {
-        throw in.problem("no closing `");
+        throw in.syntaxError("no closing `");
       }
-      char next = in.raw();
+      char next = in.peekRaw();
       if (c == '\\' && (next == '$' || next == '`' || next == '\\' || quoted && next == '"')) {
         c = in.take();
       }
@@ -326,17 +326,17 @@ record WordReader(Cursor in) {
     }
     in.take();
     in.enter();
-    Cursor inner = in.inside(body.toString(), line);
-    Block block = new CommandReader(inner).block();
+    Cursor inner = in.nestedCursor(body.toString(), line);
+    Block block = new CommandReader(inner).parseBlock();
     if (!inner.atEnd()) {
-      throw inner.problem("something unexpected in backticks");
+      throw inner.syntaxError("something unexpected in backticks");
     }
     in.leave();
     parts.add(new CommandSubstitution(block, quoted));
   }
 
   /** Reads the here-documents introduced on the previous line. */
-  void hereDocuments() throws SyntaxException {
+  void readHereDocuments() throws SyntaxException {
     while (!in.pending.isEmpty()) {
       Here here = in.pending.remove();
       int first = in.line;
@@ -356,25 +356,26 @@ record WordReader(Cursor in) {
         }
         body.append(line).append('\n');
       }
-      here.lines = new WordReader(in.inside(body.toString(), first)).hereLines(here.quoted);
+      here.lines = new WordReader(in.nestedCursor(body.toString(), first))
+          .parseHereDocumentLines(here.quoted);
     }
   }
 
-  private List<Word> hereLines(boolean isLiteral) throws SyntaxException {
+  private List<Word> parseHereDocumentLines(boolean isLiteral) throws SyntaxException {
     List<Word> lines = new ArrayList<>();
-    while (in.raw() != Cursor.END) {
+    while (in.peekRaw() != Cursor.END) {
       int line = in.line;
       Parts parts = new Parts();
       boolean ends = false;
-      while (!ends && in.raw() != Cursor.END) {
-        ends = in.raw() == '\n';
+      while (!ends && in.peekRaw() != Cursor.END) {
+        ends = in.peekRaw() == '\n';
         if (isLiteral) {
           parts.add(in.take(), true);
         } else {
-          quotedPart(parts, false);
+          parseQuotedPart(parts, false);
         }
       }
-      lines.add(parts.word(line));
+      lines.add(parts.readWord(line));
     }
     return List.copyOf(lines);
   }

@@ -63,11 +63,11 @@ public record BrokerDetector(
 
   /** Returns whether a container may run a broker, judging only by its names and image. */
   static boolean isCandidate(Workload workload, Container container) {
-    return !container.image().kafka().isKnown()
+    return !container.image().kafkaImageFamily().isKnown()
         && !container.image().text().isEmpty()
-        && !isOther(container.name())
-        && !isOther(container.image())
-        && !isOther(workload.object().name());
+        && !namesOtherProgram(container.name())
+        && !namesOtherProgram(container.image())
+        && !namesOtherProgram(workload.object().name());
   }
 
   /**
@@ -76,7 +76,7 @@ public record BrokerDetector(
    * explicit log directory. The container must not also set variables of other images.
    */
   static KafkaImage imageFamily(Container container, Environment environment) {
-    KafkaImage named = container.image().kafka();
+    KafkaImage named = container.image().kafkaImageFamily();
     if (named.isKnown()) {
       return named;
     }
@@ -89,8 +89,8 @@ public record BrokerDetector(
     boolean hasOwnLogDirs = own.contains(BITNAMI_PREFIX + "LOG_DIRS")
         && own.stream().anyMatch(name -> !name.startsWith(BITNAMI_PREFIX));
     boolean hasOthers = names.stream()
-        .filter(
-            name -> name.startsWith("KAFKA_") && KafkaImage.BITNAMI.option(name).isEmpty())
+        .filter(name -> name.startsWith("KAFKA_")
+            && KafkaImage.BITNAMI.propertyForVariable(name).isEmpty())
         .anyMatch(name -> NODE_VARIABLES.contains(name.substring("KAFKA_".length())));
     return (hasMount || hasOwnLogDirs) && !own.isEmpty() && !hasOthers ? KafkaImage.BITNAMI : named;
   }
@@ -99,17 +99,17 @@ public record BrokerDetector(
    * Returns whether a container's startup needs analysis: it has a command, a Kafka-like name, a
    * broker port or a persistent volume.
    */
-  static boolean needsLaunch(Workload workload, Container container) {
+  static boolean needsStartupAnalysis(Workload workload, Container container) {
     return !container.commandLine().isEmpty()
-        || isNamed(workload, container)
+        || hasKafkaLikeName(workload, container)
         || hasPort(container)
         || !persistentMounts(workload, container).isEmpty();
   }
 
-  private static boolean isNamed(Workload workload, Container container) {
-    return isNamed(lastSegment(container.image()))
-        || isNamed(container.name())
-        || isNamed(workload.object().name());
+  private static boolean hasKafkaLikeName(Workload workload, Container container) {
+    return hasKafkaLikeName(lastSegment(container.image()))
+        || hasKafkaLikeName(container.name())
+        || hasKafkaLikeName(workload.object().name());
   }
 
   /** Returns whether the container appears to run a Kafka node, based on all available evidence. */
@@ -117,8 +117,8 @@ public record BrokerDetector(
     if (runsOtherProgram(launch)) {
       return false;
     }
-    boolean isImageNamed = isNamed(lastSegment(container.image()));
-    boolean isNamed = isNamed(workload, container);
+    boolean isImageNamed = hasKafkaLikeName(lastSegment(container.image()));
+    boolean isNamed = hasKafkaLikeName(workload, container);
     boolean hasPort = hasPort(container);
     boolean hasVolume = !persistentMounts(workload, container).isEmpty();
     if (hasNodeVariables() || !files.kafkaFiles().isEmpty()) {
@@ -137,7 +137,7 @@ public record BrokerDetector(
     for (Container.Mount mount : container.mounts()) {
       // Treat the mount as persistent if it names a volume claim template. Do the same for a
       // misspelt volume name, which the API server will reject.
-      boolean isClaim = workload.claim(mount.volume()).isPresent()
+      boolean isClaim = workload.findClaimTemplate(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()
           && (isClaim || !NON_PERSISTENT_SOURCES.contains(workload.volumeSource(mount.volume())))) {
@@ -167,7 +167,8 @@ public record BrokerDetector(
   }
 
   private static boolean runsOtherProgram(ProcessLaunch launch) {
-    return programs(launch).stream().anyMatch(OTHER_PROGRAMS::contains) || usesTools(launch);
+    return invokedProgramNames(launch).stream().anyMatch(OTHER_PROGRAMS::contains)
+        || usesTools(launch);
   }
 
   /**
@@ -175,7 +176,7 @@ public record BrokerDetector(
    * ZooKeeper.
    */
   static boolean usesTools(ProcessLaunch launch) {
-    for (String program : programs(launch)) {
+    for (String program : invokedProgramNames(launch)) {
       boolean isTool = program.startsWith("kafka-")
           && !program.startsWith("kafka-storage")
           && !program.startsWith("kafka-server-start")
@@ -190,7 +191,7 @@ public record BrokerDetector(
     return false;
   }
 
-  private static List<String> programs(ProcessLaunch launch) {
+  private static List<String> invokedProgramNames(ProcessLaunch launch) {
     List<String> programs = new ArrayList<>(List.of(launch.program().program()));
     for (ScriptRun run : launch.runs()) {
       for (Command command : run.commands()) {
@@ -200,16 +201,16 @@ public record BrokerDetector(
     return programs;
   }
 
-  private static boolean isNamed(String name) {
+  private static boolean hasKafkaLikeName(String name) {
     return hasWord(name, NAMES);
   }
 
   /** Returns whether an image belongs to another program, such as ZooKeeper or Kafka Connect. */
-  static boolean isOther(ImageRef image) {
-    return isOther(lastSegment(image));
+  static boolean namesOtherProgram(ImageRef image) {
+    return namesOtherProgram(lastSegment(image));
   }
 
-  private static boolean isOther(String name) {
+  private static boolean namesOtherProgram(String name) {
     return hasWord(name, NON_BROKER_WORDS);
   }
 

@@ -61,7 +61,7 @@ public record ConfigFile(
     public static Properties of(LocatedText text) {
       List<Entry> entries = new ArrayList<>();
       for (PropertiesText.Entry entry :
-          PropertiesText.parse(text.text().shown(UNKNOWN_PART)).entries()) {
+          PropertiesText.parse(text.text().renderWithPlaceholder(UNKNOWN_PART)).entries()) {
         entries.add(new Entry(entry.key(), entry.value(), text.placeOfLine(entry.line())));
       }
       return new Properties(List.copyOf(entries));
@@ -86,7 +86,7 @@ public record ConfigFile(
   }
 
   /** Returns a copy of this file with a different path and mount. */
-  ConfigFile at(String other, Container.Mount otherMount) {
+  ConfigFile withPathAndMount(String other, Container.Mount otherMount) {
     return new ConfigFile(other, source, key, keyPlace, text, otherMount, properties);
   }
 

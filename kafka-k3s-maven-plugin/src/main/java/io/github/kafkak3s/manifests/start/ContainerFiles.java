@@ -38,10 +38,10 @@ public record ContainerFiles(
         new ContainerFiles(new LinkedHashMap<>(), new LinkedHashMap<>(), new ArrayList<>());
     for (Mount mount : container.mounts()) {
       Optional<String> subPath =
-          Placeholders.expand(mount.subPath(), environment::get).known();
+          Placeholders.expand(mount.subPath(), environment::get).valueIfKnown();
       Optional<YamlMap> volume = pod.workload().volume(mount.volume());
       boolean isMisspelt =
-          volume.isEmpty() && pod.workload().claim(mount.volume()).isEmpty();
+          volume.isEmpty() && pod.workload().findClaimTemplate(mount.volume()).isEmpty();
       if (isMisspelt || before.opaque().contains(mount.volume())) {
         files.unknown.add(mount);
       }
@@ -51,7 +51,7 @@ public record ContainerFiles(
       }
       if (volume.isPresent()) {
         int known = files.texts.size();
-        new Reader(pod, mount, subPath.get(), objects, files).volume(volume.get());
+        new Reader(pod, mount, subPath.get(), objects, files).readVolume(volume.get());
         boolean isOfKeys =
             volume.get().at("configMap") != null || volume.get().at("secret") != null;
         if (isOfKeys && !subPath.get().isEmpty() && files.texts.size() == known) {
@@ -62,12 +62,12 @@ public record ContainerFiles(
       }
       Map<String, LocatedText> earlier = before.written().getOrDefault(mount.volume(), Map.of());
       for (Map.Entry<String, LocatedText> file : earlier.entrySet()) {
-        Optional<String> place = files.path(mount, subPath.get(), file.getKey());
+        Optional<String> place = files.toContainerPath(mount, subPath.get(), file.getKey());
         if (place.isPresent()) {
           ConfigFile original = before.copies().get(file.getValue());
           files.texts.put(place.get(), original == null ? file.getValue() : original.text());
           if (original != null) {
-            files.configs.put(place.get(), original.at(place.get(), mount));
+            files.configs.put(place.get(), original.withPathAndMount(place.get(), mount));
           }
         }
       }
@@ -79,25 +79,25 @@ public record ContainerFiles(
    * Maps a path in a volume to its path in the container. Returns empty if the mount's subPath
    * excludes it.
    */
-  private Optional<String> path(Mount mount, String subPath, String inVolume) {
-    String sub = trimmed(subPath);
+  private Optional<String> toContainerPath(Mount mount, String subPath, String inVolume) {
+    String sub = normalizeSubPath(subPath);
     if (sub.isEmpty()) {
-      return Optional.of(joined(mount.path(), inVolume));
+      return Optional.of(joinPath(mount.path(), inVolume));
     }
     if (inVolume.equals(sub)) {
       return Optional.of(mount.path());
     }
     return inVolume.startsWith(sub + "/")
-        ? Optional.of(joined(mount.path(), inVolume.substring(sub.length() + 1)))
+        ? Optional.of(joinPath(mount.path(), inVolume.substring(sub.length() + 1)))
         : Optional.empty();
   }
 
   /** Maps a path in the container to its path in the mounted volume. */
-  public static String inVolume(Mount mount, String path) {
+  public static String toPathInVolume(Mount mount, String path) {
     String below = path.equals(mount.path())
         ? ""
         : path.substring(mount.path().equals("/") ? 1 : mount.path().length() + 1);
-    String sub = trimmed(mount.subPath());
+    String sub = normalizeSubPath(mount.subPath());
     return sub.isEmpty() ? below : below.isEmpty() ? sub : sub + "/" + below;
   }
 
@@ -116,30 +116,30 @@ public record ContainerFiles(
     return false;
   }
 
-  private static String trimmed(String subPath) {
+  private static String normalizeSubPath(String subPath) {
     String text = subPath.startsWith("./") ? subPath.substring(2) : subPath;
     return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
   }
 
-  private static String joined(String directory, String file) {
+  private static String joinPath(String directory, String file) {
     return directory.endsWith("/") ? directory + file : directory + "/" + file;
   }
 
   private record Reader(
       PodIdentity pod, Mount mount, String subPath, ConfigObjects objects, ContainerFiles files) {
-    void volume(YamlMap volume) {
-      source("ConfigMap", volume.at("configMap"), "name");
-      source("Secret", volume.at("secret"), "secretName");
+    void readVolume(YamlMap volume) {
+      readVolumeSource("ConfigMap", volume.at("configMap"), "name");
+      readVolumeSource("Secret", volume.at("secret"), "secretName");
       for (YamlNode source : volume.itemsAt("projected", "sources")) {
-        source("ConfigMap", source.at("configMap"), "name");
-        source("Secret", source.at("secret"), "name");
+        readVolumeSource("ConfigMap", source.at("configMap"), "name");
+        readVolumeSource("Secret", source.at("secret"), "name");
       }
       if (volume.at("csi") != null) {
         files.unknown.add(mount);
       }
     }
 
-    private void source(String kind, YamlNode source, String nameField) {
+    private void readVolumeSource(String kind, YamlNode source, String nameField) {
       if (!(source instanceof YamlMap map)) {
         return;
       }
@@ -155,22 +155,23 @@ public record ContainerFiles(
           // Skip the files that belong to other pods. If a ConfigMap has one file per pod, reading
           // all of them for every pod would take quadratic time.
           if (!subPath.isEmpty() || !pod.belongsToOtherHighOrdinalPod(key.getKey())) {
-            file(key.getKey(), key.getValue());
+            addFile(key.getKey(), key.getValue());
           }
         }
       }
       for (YamlNode item : items) {
         ConfigKey held = keys.get(item.textAt("key"));
         if (held != null) {
-          file(item.textAt("path"), held);
+          addFile(item.textAt("path"), held);
         }
       }
     }
 
-    private void file(String inVolume, ConfigKey held) {
-      Optional<String> path = files.path(mount, subPath, inVolume);
+    private void addFile(String inVolume, ConfigKey held) {
+      Optional<String> path = files.toContainerPath(mount, subPath, inVolume);
       Optional<LocatedText> text = objects.text(held);
-      boolean isPartial = text.filter(each -> each.text().known().isEmpty()).isPresent();
+      boolean isPartial =
+          text.filter(each -> each.text().valueIfKnown().isEmpty()).isPresent();
       if (isPartial && WrittenText.isUnknown(held.text().orElseThrow())) {
         files.unknown.add(mount);
         return;

@@ -36,13 +36,13 @@ public record ContainerScript(String text, ScriptRun run) {
 
   /** Returns the {@code sh -c} script in a command line, which may belong to a probe or hook. */
   public static Optional<ContainerScript> of(Container container, List<YamlScalar> words) {
-    return invocation(words)
-        .filter(call -> call.isInline() && call.script() < words.size())
-        .map(call -> run(container, words.get(call.script()), call.shell().orElseThrow()));
+    return parseInvocation(words)
+        .filter(call -> call.isInline() && call.scriptIndex() < words.size())
+        .map(call -> run(container, words.get(call.scriptIndex()), call.shell().orElseThrow()));
   }
 
   /** Parses a command line from a manifest. Returns empty if it has no words. */
-  public static Optional<Invocation> invocation(List<YamlScalar> words) {
+  public static Optional<Invocation> parseInvocation(List<YamlScalar> words) {
     return words.isEmpty()
         ? Optional.empty()
         : Optional.of(Invocation.of(words.stream().map(YamlScalar::text).toList()));
@@ -52,22 +52,24 @@ public record ContainerScript(String text, ScriptRun run) {
    * Returns the program of a command line after any wrappers, or the script file if the program is
    * a shell.
    */
-  public static Optional<YamlScalar> program(List<YamlScalar> words) {
-    return invocation(words)
-        .filter(call -> !call.isInline() && call.script() < words.size())
-        .map(call -> words.get(call.script()));
+  public static Optional<YamlScalar> findProgram(List<YamlScalar> words) {
+    return parseInvocation(words)
+        .filter(call -> !call.isInline() && call.scriptIndex() < words.size())
+        .map(call -> words.get(call.scriptIndex()));
   }
 
   /**
    * Returns the commands that contain all the given strings. Searches container commands, postStart
    * hooks, {@code sh -c} scripts and mounted scripts.
    */
-  public static List<Command> calls(ManifestSet set, Workload workload, String... words) {
+  public static List<Command> findCommandsContaining(
+      ManifestSet set, Workload workload, String... words) {
     List<Command> calls = new ArrayList<>();
     Set<String> mounted = new HashSet<>();
     for (Container container : workload.allContainers()) {
       for (List<YamlScalar> line : List.of(
-          container.commandLine(), container.words("lifecycle", "postStart", "exec", "command"))) {
+          container.commandLine(),
+          container.commandWords("lifecycle", "postStart", "exec", "command"))) {
         Command whole = Command.ofContainer(
             line.stream().map(word -> ShellText.of(word.text())).toList(),
             line.isEmpty() ? container.place() : line.get(0).place());

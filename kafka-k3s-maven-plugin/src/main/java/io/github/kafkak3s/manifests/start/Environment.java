@@ -69,7 +69,7 @@ public final class Environment {
    * @param names the variables that remain
    * @param gone the variables that the script has definitely unset
    */
-  Environment only(Set<String> names, Set<String> gone) {
+  Environment retainOnly(Set<String> names, Set<String> gone) {
     if (names.containsAll(variables.keySet()) && gone.isEmpty()) {
       return this;
     }
@@ -79,7 +79,7 @@ public final class Environment {
   }
 
   /** Returns a copy that may also contain unknown variables. */
-  Environment incomplete() {
+  Environment asIncomplete() {
     return new Environment(variables, false, unset);
   }
 

@@ -49,10 +49,10 @@ final class EnvironmentReader {
 
   private Environment read(Container container) {
     for (YamlNode entry : container.node().itemsAt("envFrom")) {
-      from(entry);
+      readEnvFrom(entry);
     }
     for (EnvEntry entry : container.env()) {
-      entry(entry);
+      readEnvEntry(entry);
     }
     // Add HOSTNAME after all other variables: the container runtime sets it, so the kubelet cannot
     // expand $(HOSTNAME) in them.
@@ -69,7 +69,7 @@ final class EnvironmentReader {
     variables.put(variable.name(), variable);
   }
 
-  private void from(YamlNode entry) {
+  private void readEnvFrom(YamlNode entry) {
     String prefix = entry.textAt("prefix");
     for (String kind : List.of("ConfigMap", "Secret")) {
       YamlNode reference = entry.at(kind.equals("Secret") ? "secretRef" : "configMapRef");
@@ -96,7 +96,7 @@ final class EnvironmentReader {
     }
   }
 
-  private void entry(EnvEntry entry) {
+  private void readEnvEntry(EnvEntry entry) {
     YamlNode from = entry.node().at("valueFrom");
     if (from == null || entry.node().at("value") instanceof YamlScalar) {
       String raw = pod.workload().object().withVaultPaths(entry.literal().orElse(""));
@@ -111,18 +111,18 @@ final class EnvironmentReader {
     }
     if (from.at("fieldRef") instanceof YamlMap field) {
       String path = field.textAt("fieldPath");
-      Optional<String> value = path.startsWith("status.podIP") ? podIp : pod.field(path);
-      put(variable(entry, value, from.place(), Source.FIELD));
+      Optional<String> value = path.startsWith("status.podIP") ? podIp : pod.downwardApiValue(path);
+      put(toVariable(entry, value, from.place(), Source.FIELD));
     } else if (from.at("configMapKeyRef") instanceof YamlMap reference) {
-      key(entry, "ConfigMap", reference);
+      readKeyReference(entry, "ConfigMap", reference);
     } else if (from.at("secretKeyRef") instanceof YamlMap reference) {
-      key(entry, "Secret", reference);
+      readKeyReference(entry, "Secret", reference);
     } else {
-      put(variable(entry, Optional.empty(), from.place(), Source.FIELD));
+      put(toVariable(entry, Optional.empty(), from.place(), Source.FIELD));
     }
   }
 
-  private void key(EnvEntry entry, String kind, YamlMap reference) {
+  private void readKeyReference(EnvEntry entry, String kind, YamlMap reference) {
     Source source = kind.equals("Secret") ? Source.SECRET : Source.CONFIG_MAP;
     Optional<K8sObject> object = configs.find(kind, pod.namespace(), reference.textAt("name"));
     ConfigKey held =
@@ -130,13 +130,13 @@ final class EnvironmentReader {
     boolean isAbsent =
         object.isPresent() && held == null && reference.textAt("optional").equals("true");
     if (held != null) {
-      put(variable(entry, held.text(), held.scalar().place(), source));
+      put(toVariable(entry, held.text(), held.scalar().place(), source));
     } else if (!isAbsent) {
-      put(variable(entry, Optional.empty(), reference.place(), source));
+      put(toVariable(entry, Optional.empty(), reference.place(), source));
     }
   }
 
-  private static Variable variable(
+  private static Variable toVariable(
       EnvEntry entry, Optional<String> value, Place valuePlace, Source source) {
     return new Variable(
         entry.name(), WrittenText.of(value), value.orElse(""), entry.place(), valuePlace, source);

@@ -109,14 +109,14 @@ final class LaunchReader {
     }
     if (words.isEmpty()) {
       LocatedWord image = new LocatedWord(ShellText.of(""), container.node().placeOf("image"));
-      return reader.result(Kind.ENTRYPOINT, image, List.of());
+      return reader.buildLaunch(Kind.ENTRYPOINT, image, List.of());
     }
-    return reader.follow(words, scalars, 0);
+    return reader.traceCommand(words, scalars, 0);
   }
 
-  private ProcessLaunch result(Kind kind, LocatedWord program, List<LocatedWord> arguments) {
+  private ProcessLaunch buildLaunch(Kind kind, LocatedWord program, List<LocatedWord> arguments) {
     if (kind == Kind.ENTRYPOINT) {
-      runVariables();
+      evaluateCommandVariables();
     }
     return new ProcessLaunch(
         kind,
@@ -137,18 +137,18 @@ final class LaunchReader {
    * Evaluates variables such as {@code KAFKA_NODE_ID_COMMAND}, which the entrypoint runs to set
    * other variables.
    */
-  private void runVariables() {
+  private void evaluateCommandVariables() {
     Map<String, Variable> set = new LinkedHashMap<>();
     KafkaImage image = BrokerDetector.imageFamily(container, environment);
     for (Variable command : environment.all()) {
-      Optional<String> name = image.setByCommand(command.name());
+      Optional<String> name = image.outputVariableOfCommand(command.name());
       if (name.isPresent() && !command.value().orElse("?").isBlank()) {
         ShellText script = ShellText.of("export " + name.get() + "=$(")
             .plus(command.text())
             .plus(ShellText.of("\n)"));
         Place place = command.valuePlace();
-        ScriptRun run =
-            shell.run(LocatedText.of(script, line -> place), ShellFlags.NONE, List.of(), input());
+        ScriptRun run = shell.run(
+            LocatedText.of(script, line -> place), ShellFlags.NONE, List.of(), buildScriptInput());
         ShellText output = run.environment().getOrDefault(name.get(), ShellText.unknown());
         set.put(
             name.get(),
@@ -159,86 +159,87 @@ final class LaunchReader {
     environment = environment.with(set);
   }
 
-  private ProcessLaunch unknown(LocatedWord program, String what) {
+  private ProcessLaunch unresolvedLaunch(LocatedWord program, String what) {
     unresolved.add(new Unresolved(program.place(), what));
-    return result(Kind.UNKNOWN, program, List.of());
+    return buildLaunch(Kind.UNKNOWN, program, List.of());
   }
 
-  private ProcessLaunch follow(List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
+  private ProcessLaunch traceCommand(
+      List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
     if (depth > MAX_DEPTH) {
-      return unknown(line.get(0), "a command that is nested so deeply");
+      return unresolvedLaunch(line.get(0), "a command that is nested so deeply");
     }
     Invocation invocation =
         Invocation.of(line.stream().map(word -> word.text().raw()).toList());
-    enter(invocation, line);
+    applyEnvChanges(invocation, line);
     LocatedWord first = line.get(invocation.program());
     List<LocatedWord> rest = line.subList(invocation.program() + 1, line.size());
     String name = first.program();
     if (name.isEmpty()) {
-      return unknown(first, "the command: its program is only known in the running pod");
+      return unresolvedLaunch(first, "the command: its program is only known in the running pod");
     }
     if (STORAGE.contains(name)) {
-      storage(first, rest, List.of(), Set.of());
-      return result(Kind.OTHER, first, rest);
+      recordStorageCall(first, rest, List.of(), Set.of());
+      return buildLaunch(Kind.OTHER, first, rest);
     }
     if (SERVER.contains(name)) {
-      return result(Kind.SERVER, first, rest);
+      return buildLaunch(Kind.SERVER, first, rest);
     }
     if (name.equals("kafka.Kafka")) {
-      return nativeServer(first, rest);
+      return traceNativeServer(first, rest);
     }
     if (name.startsWith("kafka-run-class") || name.equals("java")) {
-      return runClass(first, rest);
+      return traceJavaCommand(first, rest);
     }
-    String path = first.known().orElse("");
+    String path = first.valueIfKnown().orElse("");
     if (path.equals(BITNAMI_ENTRYPOINT)
         || path.equals("/entrypoint.sh") && !files.containsKey(path)) {
       return rest.isEmpty() || !files.containsKey(rest.get(0).displayName())
-          ? result(Kind.ENTRYPOINT, first, rest)
-          : follow(rest, scalars, depth + 1);
+          ? buildLaunch(Kind.ENTRYPOINT, first, rest)
+          : traceCommand(rest, scalars, depth + 1);
     }
     if (ENTRYPOINTS.contains(path) && !files.containsKey(path)) {
-      return result(Kind.ENTRYPOINT, first, rest);
+      return buildLaunch(Kind.ENTRYPOINT, first, rest);
     }
     if (invocation.shell().isPresent()) {
       return shell(invocation, line, scalars, depth);
     }
     LocatedText script = files.get(path);
     if (script != null) {
-      String text = script.text().shown("");
-      return script(script, ShellFlags.ofFirstLine(text), first, rest, depth);
+      String text = script.text().renderWithPlaceholder("");
+      return traceScript(script, ShellFlags.ofFirstLine(text), first, rest, depth);
     }
     return containerFiles.mayHold(path)
-        ? unknown(first, "the script " + path + ", which is not in the bundle")
-        : result(Kind.OTHER, first, rest);
+        ? unresolvedLaunch(first, "the script " + path + ", which is not in the bundle")
+        : buildLaunch(Kind.OTHER, first, rest);
   }
 
   /** Handles {@code kafka.Kafka start --config file}, which starts the native Kafka image. */
-  private ProcessLaunch nativeServer(LocatedWord first, List<LocatedWord> rest) {
+  private ProcessLaunch traceNativeServer(LocatedWord first, List<LocatedWord> rest) {
     boolean isServer = !rest.isEmpty() && rest.get(0).displayName().equals("start");
     for (int i = 0; isServer && i < rest.size(); i++) {
       if (rest.get(i).displayName().equals("--config")) {
-        return result(Kind.SERVER, first, rest.subList(i + 1, rest.size()));
+        return buildLaunch(Kind.SERVER, first, rest.subList(i + 1, rest.size()));
       }
     }
-    return result(Kind.OTHER, first, rest);
+    return buildLaunch(Kind.OTHER, first, rest);
   }
 
-  private ProcessLaunch runClass(LocatedWord first, List<LocatedWord> rest) {
+  private ProcessLaunch traceJavaCommand(LocatedWord first, List<LocatedWord> rest) {
     for (int i = 0; i < rest.size(); i++) {
       String word = rest.get(i).displayName();
       if (word.equals("kafka.Kafka")) {
-        return result(Kind.SERVER, first, rest.subList(i + 1, rest.size()));
+        return buildLaunch(Kind.SERVER, first, rest.subList(i + 1, rest.size()));
       }
       if (word.equals("kafka.docker.KafkaDockerWrapper")) {
-        return result(Kind.ENTRYPOINT, first, rest);
+        return buildLaunch(Kind.ENTRYPOINT, first, rest);
       }
     }
-    return result(Kind.OTHER, first, rest);
+    return buildLaunch(Kind.OTHER, first, rest);
   }
 
   /** Applies the variable changes of {@code env}. */
-  private void enter(Invocation invocation, List<LocatedWord> line) {
+  private void applyEnvChanges(Invocation invocation, List<LocatedWord> line) {
     Set<String> left = new HashSet<>();
     for (Variable variable : environment.all()) {
       if (!invocation.removes(variable.name())) {
@@ -249,19 +250,20 @@ final class LaunchReader {
     for (int at : invocation.assignments()) {
       LocatedWord word = line.get(at);
       String[] pair = word.displayName().split("=", 2);
-      ShellText value = word.known().isPresent() ? ShellText.of(pair[1]) : ShellText.unknown();
+      ShellText value =
+          word.valueIfKnown().isPresent() ? ShellText.of(pair[1]) : ShellText.unknown();
       more.put(
           pair[0],
           new Variable(pair[0], value, pair[1], word.place(), word.place(), Source.SCRIPT));
     }
-    environment = environment.only(left, invocation.unset()).with(more);
+    environment = environment.retainOnly(left, invocation.unset()).with(more);
   }
 
   private ProcessLaunch shell(
       Invocation invocation, List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
-    int at = invocation.script();
+    int at = invocation.scriptIndex();
     if (at >= line.size()) {
-      return unknown(line.get(invocation.program()), "a shell that is given no script");
+      return unresolvedLaunch(line.get(invocation.program()), "a shell that is given no script");
     }
     ShellFlags flags = invocation.shell().orElseThrow();
     LocatedWord word = line.get(at);
@@ -271,18 +273,18 @@ final class LaunchReader {
       // parameter.
       List<LocatedWord> positional =
           arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
-      YamlScalar scalar = word.known().map(scalars::get).orElse(null);
+      YamlScalar scalar = word.valueIfKnown().map(scalars::get).orElse(null);
       LocatedText script = LocatedText.of(
           word.text(), scalar == null ? number -> word.place() : scalar::placeOfLine);
-      return script(script, flags, word, positional, depth);
+      return traceScript(script, flags, word, positional, depth);
     }
-    LocatedText script = word.known().map(files::get).orElse(null);
+    LocatedText script = word.valueIfKnown().map(files::get).orElse(null);
     return script == null
-        ? unknown(word, "the script " + word.text() + ", which is not in the bundle")
-        : script(script, flags, word, arguments, depth);
+        ? unresolvedLaunch(word, "the script " + word.text() + ", which is not in the bundle")
+        : traceScript(script, flags, word, arguments, depth);
   }
 
-  private ProcessLaunch script(
+  private ProcessLaunch traceScript(
       LocatedText script,
       ShellFlags flags,
       LocatedWord program,
@@ -290,9 +292,9 @@ final class LaunchReader {
       int depth) {
     scripts.add(script);
     for (String source : RANDOM) {
-      makesIds |= script.text().shown("").contains(source);
+      makesIds |= script.text().renderWithPlaceholder("").contains(source);
     }
-    ScriptRun run = shell.run(script, flags, texts(arguments), input());
+    ScriptRun run = shell.run(script, flags, texts(arguments), buildScriptInput());
     for (ScriptRun.Issue gap : run.unresolved()) {
       unresolved.add(new Unresolved(gap.place(), gap.what()));
     }
@@ -300,7 +302,7 @@ final class LaunchReader {
     SortedMap<String, LocatedText> made = start.isPresent() ? start.get().files() : run.files();
     writesNothing &= run.isUnderstood();
     for (Command command : run.commands()) {
-      command(command, made.keySet());
+      recordIfStorageCommand(command, made.keySet());
       writesNothing &= IDLE.contains(command.name());
     }
     files.putAll(made);
@@ -308,17 +310,17 @@ final class LaunchReader {
     // The main process does not inherit variables that the script has unset.
     if (start.isPresent()) {
       environment =
-          environment.only(start.get().environment().keySet(), start.get().unset());
+          environment.retainOnly(start.get().environment().keySet(), start.get().unset());
     }
-    environment = environment.with(
-        changed(start.isPresent() ? start.get().environment() : run.environment(), script));
+    environment = environment.with(findChangedVariables(
+        start.isPresent() ? start.get().environment() : run.environment(), script));
     if (run.mayHaveSetMore() || run.end() == ScriptRun.End.UNKNOWN) {
-      environment = environment.incomplete();
+      environment = environment.asIncomplete();
     }
     runs.add(run);
     if (run.starts().isEmpty()) {
       boolean isFollowed = run.isUnderstood() && run.end() != ScriptRun.End.UNKNOWN;
-      return result(
+      return buildLaunch(
           isFollowed && !endsBeforeKafka(script, run) ? Kind.OTHER : Kind.UNKNOWN,
           program,
           List.of());
@@ -326,21 +328,21 @@ final class LaunchReader {
     List<LocatedWord> last = List.of();
     Set<List<ShellText>> distinct = new HashSet<>();
     for (ScriptRun.Start each : run.starts()) {
-      last = words(each.command());
+      last = locatedWordsOf(each.command());
       distinct.add(texts(last));
     }
     return distinct.size() == 1
-        ? follow(last, Map.of(), depth + 1)
-        : unknown(last.get(0), "the start of Kafka, which depends on a condition");
+        ? traceCommand(last, Map.of(), depth + 1)
+        : unresolvedLaunch(last.get(0), "the start of Kafka, which depends on a condition");
   }
 
-  private ScriptInput input() {
+  private ScriptInput buildScriptInput() {
     Map<String, ShellText> variables = new HashMap<>();
     for (Variable variable : environment.all()) {
       variables.put(variable.name(), variable.text());
     }
     boolean isComplete = environment.complete();
-    KafkaImage image = container.image().kafka();
+    KafkaImage image = container.image().kafkaImageFamily();
     return new ScriptInput(
         ShellText.of(pod.hostName()),
         fullHostName(),
@@ -382,9 +384,9 @@ final class LaunchReader {
 
   /** Returns whether a word or script mentions a command that starts Kafka, outside comments. */
   static boolean startsKafkaSomewhere(ShellText script) {
-    if (namesStarter(script.raw())) {
+    if (mentionsKafkaStartCommand(script.raw())) {
       for (ShellText line : script.lines()) {
-        if (!line.raw().strip().startsWith("#") && namesStarter(line.raw())) {
+        if (!line.raw().strip().startsWith("#") && mentionsKafkaStartCommand(line.raw())) {
           return true;
         }
       }
@@ -392,7 +394,7 @@ final class LaunchReader {
     return false;
   }
 
-  private static boolean namesStarter(String text) {
+  private static boolean mentionsKafkaStartCommand(String text) {
     for (String starter : STARTERS) {
       if (text.contains(starter)) {
         return true;
@@ -409,7 +411,7 @@ final class LaunchReader {
     return List.copyOf(texts);
   }
 
-  private static List<LocatedWord> words(Command command) {
+  private static List<LocatedWord> locatedWordsOf(Command command) {
     List<LocatedWord> words = new ArrayList<>();
     for (Command.Word word : command.words()) {
       words.add(new LocatedWord(word.text(), command.place()));
@@ -426,13 +428,13 @@ final class LaunchReader {
         : ShellText.unknown();
   }
 
-  private void command(Command command, Set<String> made) {
+  private void recordIfStorageCommand(Command command, Set<String> made) {
     if (STORAGE.contains(command.name())) {
-      List<LocatedWord> words = words(command);
+      List<LocatedWord> words = locatedWordsOf(command);
       List<String> unwritten = command.unseen().stream()
           .filter(path -> made.contains(path) && container.mountOf(path).isEmpty())
           .toList();
-      storage(words.get(0), words.subList(1, words.size()), unwritten, made);
+      recordStorageCall(words.get(0), words.subList(1, words.size()), unwritten, made);
     }
   }
 
@@ -443,11 +445,11 @@ final class LaunchReader {
         ? containerFiles.mayHold(path)
             || !pod.workload().isReadOnly(mount.get()) && !isAbsent(path)
             || mount.get().path().equals(path)
-        : container.image().kafka().mayContain(path) || path.startsWith("/var/");
+        : container.image().kafkaImageFamily().mayContain(path) || path.startsWith("/var/");
     return path.startsWith("/") && !files.containsKey(path) && !mayBeThere && writesNothing;
   }
 
-  private void storage(
+  private void recordStorageCall(
       LocatedWord program, List<LocatedWord> words, List<String> unwritten, Set<String> made) {
     if (words.isEmpty()) {
       return;
@@ -470,7 +472,8 @@ final class LaunchReader {
   }
 
   /** Returns the variables that a script has changed, each located at its assignment. */
-  private Map<String, Variable> changed(Map<String, ShellText> exported, LocatedText script) {
+  private Map<String, Variable> findChangedVariables(
+      Map<String, ShellText> exported, LocatedText script) {
     Map<String, Variable> changed = new LinkedHashMap<>();
     for (Map.Entry<String, ShellText> each : exported.entrySet()) {
       String name = each.getKey();
@@ -478,7 +481,8 @@ final class LaunchReader {
       Optional<Variable> before = environment.get(name);
       boolean isSame = before.isPresent() && before.get().text().equals(text);
       if (!isSame && !name.equals("HOSTNAME")) {
-        Place place = script.placeOfLine(lineOf(script.text().shown(""), name + "="));
+        Place place =
+            script.placeOfLine(lineOf(script.text().renderWithPlaceholder(""), name + "="));
         changed.put(name, new Variable(name, text, text.toString(), place, place, Source.SCRIPT));
       }
     }

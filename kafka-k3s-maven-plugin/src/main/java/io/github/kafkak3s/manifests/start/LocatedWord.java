@@ -10,25 +10,25 @@ import java.util.Optional;
  * @param text the word, which may have unknown parts
  */
 public record LocatedWord(ShellText text, Place place) {
-  public Optional<String> known() {
-    return text.known();
+  public Optional<String> valueIfKnown() {
+    return text.valueIfKnown();
   }
 
   /** Returns the word with unknown parts left out. */
   public String displayName() {
-    return text.shown("");
+    return text.renderWithPlaceholder("");
   }
 
   /** Returns the substring from an index, which must be in a known part. */
-  LocatedWord from(int index) {
-    String rest = text.shown("\0").substring(index);
+  LocatedWord substringFrom(int index) {
+    String rest = text.renderWithPlaceholder("\0").substring(index);
     return new LocatedWord(
         rest.indexOf('\0') < 0 ? ShellText.of(rest) : ShellText.unknown(), place);
   }
 
   /** Returns the base name of the word as a path, or an empty string if it is unknown. */
   String program() {
-    String shown = text.shown("\0");
+    String shown = text.renderWithPlaceholder("\0");
     String last = shown.substring(shown.lastIndexOf('/') + 1);
     return last.indexOf('\0') < 0 ? last : "";
   }

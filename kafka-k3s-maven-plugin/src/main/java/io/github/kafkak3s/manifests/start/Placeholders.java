@@ -34,14 +34,14 @@ public final class Placeholders {
     }
   }
 
-  public static List<Reference> in(String text) {
+  public static List<Reference> findReferences(String text) {
     int from = text.indexOf('$');
     if (from < 0 && !text.contains("{{")) {
       return List.of();
     }
     List<Reference> found = new ArrayList<>();
     for (int i = 0; i + 2 < text.length(); i++) {
-      String closing = closing(text, i);
+      String closing = closingDelimiterAt(text, i);
       int end = closing.isEmpty() ? -1 : text.indexOf(closing, i + 2);
       if (end >= 0) {
         String inner = text.substring(i + 2, end).strip();
@@ -62,7 +62,7 @@ public final class Placeholders {
    * Returns the first {@code $NAME} in a listener or quorum property. In other properties, such as
    * passwords and class names, a dollar sign may be literal.
    */
-  public static Optional<Reference> inAddress(String option, String text) {
+  public static Optional<Reference> findUnbracedReferenceInAddress(String option, String text) {
     Matcher name = WITHOUT_BRACES.matcher(text);
     return name.find() && option.matches("(advertised[.])?listeners|controller[.]quorum[.].*")
         ? Optional.of(new Reference(name.group(), "", name.group(1), name.start()))
@@ -70,11 +70,11 @@ public final class Placeholders {
   }
 
   /** Adds braces around the name of each {@code $NAME}. */
-  public static ShellText braced(ShellText text) {
+  public static ShellText addBraces(ShellText text) {
     return ShellText.ofRaw(WITHOUT_BRACES.matcher(text.raw()).replaceAll("\\${$1}"));
   }
 
-  private static String closing(String text, int at) {
+  private static String closingDelimiterAt(String text, int at) {
     char c = text.charAt(at);
     char next = text.charAt(at + 1);
     if (c == '$' && next == '{') {
@@ -99,7 +99,7 @@ public final class Placeholders {
    */
   public static ShellText resolveAsIntended(ShellText text, Environment environment) {
     String raw = text.raw();
-    List<Reference> references = in(raw);
+    List<Reference> references = findReferences(raw);
     if (references.isEmpty()) {
       return text;
     }
@@ -121,8 +121,8 @@ public final class Placeholders {
   }
 
   /** Returns the referenced variable if the text consists of exactly one reference. */
-  public static Optional<Variable> variable(String text, Environment environment) {
-    List<Reference> references = in(text);
+  public static Optional<Variable> findReferencedVariable(String text, Environment environment) {
+    List<Reference> references = findReferences(text);
     return references.size() == 1 && references.get(0).text().equals(text.strip())
         ? environment.get(references.get(0).name())
         : Optional.empty();

@@ -66,7 +66,7 @@ public record ProcessLaunch(
       Optional<String> missing) {
     /** Returns the path given with {@code --config}, if known. */
     public Optional<String> config() {
-      return value("--config", "-c").flatMap(LocatedWord::known);
+      return value("--config", "-c").flatMap(LocatedWord::valueIfKnown);
     }
 
     /** Returns the value of a command-line option, by its long or short name. */
@@ -78,7 +78,7 @@ public record ProcessLaunch(
         }
         for (String name : List.of(longName, shortName)) {
           if (word.startsWith(name + "=")) {
-            return Optional.of(arguments.get(i).from(name.length() + 1));
+            return Optional.of(arguments.get(i).substringFrom(name.length() + 1));
           }
         }
       }
@@ -87,7 +87,7 @@ public record ProcessLaunch(
   }
 
   /** Returns the mounted ConfigMap or Secret file that a text is an exact copy of, if any. */
-  Optional<ConfigFile> original(LocatedText text) {
+  Optional<ConfigFile> findOriginalFile(LocatedText text) {
     for (ConfigFile file : configs) {
       if (file.text().text().equals(text.text()) && file.text().place().equals(text.place())) {
         return Optional.of(file);

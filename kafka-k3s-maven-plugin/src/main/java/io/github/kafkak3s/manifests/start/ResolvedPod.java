@@ -59,9 +59,11 @@ public record ResolvedPod(
   }
 
   /** Returns the path of the properties file that Kafka or the image reads, if there is one. */
-  public Optional<String> readPath() {
+  public Optional<String> propertiesFilePath() {
     return main.kind() == ProcessLaunch.Kind.ENTRYPOINT
-        ? image.readFiles().stream().filter(main.files()::containsKey).findFirst()
+        ? image.mountedPropertiesFiles().stream()
+            .filter(main.files()::containsKey)
+            .findFirst()
         : configPath();
   }
 
@@ -76,7 +78,7 @@ public record ResolvedPod(
       if (word.equals("--override") || word.equals("-name")) {
         i++;
       } else if (!word.startsWith("-")) {
-        return words.get(i).known();
+        return words.get(i).valueIfKnown();
       }
     }
     return Optional.empty();
@@ -86,25 +88,25 @@ public record ResolvedPod(
    * Returns the content of the properties file that Kafka reads, whether mounted or written by a
    * script.
    */
-  public Optional<LocatedText> readText() {
-    Optional<String> path = readPath();
+  public Optional<LocatedText> propertiesFileText() {
+    Optional<String> path = propertiesFilePath();
     return path.isPresent() ? Optional.ofNullable(main.files().get(path.get())) : Optional.empty();
   }
 
   /** Returns the ConfigMap or Secret file that Kafka reads, even if a container copied it first. */
-  public Optional<ConfigFile> readFile() {
-    Optional<LocatedText> text = readText();
+  public Optional<ConfigFile> propertiesFileInUse() {
+    Optional<LocatedText> text = propertiesFileText();
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    ConfigFile mounted = files.configs().get(readPath().get());
+    ConfigFile mounted = files.configs().get(propertiesFilePath().get());
     if (mounted != null && mounted.text() == text.get()) {
       return Optional.of(mounted);
     }
     return launches.stream()
-        .flatMap(launch -> launch.original(text.get()).stream())
+        .flatMap(launch -> launch.findOriginalFile(text.get()).stream())
         .findFirst()
-        .map(file -> file.at(readPath().get(), file.mount()));
+        .map(file -> file.withPathAndMount(propertiesFilePath().get(), file.mount()));
   }
 
   /**
@@ -112,13 +114,14 @@ public record ResolvedPod(
    * the file, or if code that could not be analyzed may derive Kafka's properties file from it.
    */
   public boolean mayBeCopied(ConfigFile file) {
-    boolean isUnseen = main.kind() == ProcessLaunch.Kind.SERVER && readFile().isEmpty();
+    boolean isUnseen =
+        main.kind() == ProcessLaunch.Kind.SERVER && propertiesFileInUse().isEmpty();
     for (ProcessLaunch launch : launches) {
       boolean mayWrite = launch.runs().stream().anyMatch(ScriptRun::mayHaveSetMore)
           || commands(launch).stream().anyMatch(each -> !each.name().matches(PLAIN));
       for (ConfigFile other : launch.configs()) {
         if (other.identity().equals(file.identity())
-            && (isUnseen && mayWrite || isNamed(other.path(), launch.scripts()))) {
+            && (isUnseen && mayWrite || isMentionedInScripts(other.path(), launch.scripts()))) {
           return true;
         }
       }
@@ -126,12 +129,13 @@ public record ResolvedPod(
     return false;
   }
 
-  private static boolean isNamed(String path, List<LocatedText> scripts) {
-    return scripts.stream().anyMatch(script -> names(script.text().shown(""), path));
+  private static boolean isMentionedInScripts(String path, List<LocatedText> scripts) {
+    return scripts.stream()
+        .anyMatch(script -> mentionsPath(script.text().renderWithPlaceholder(""), path));
   }
 
   /** Returns whether a script mentions a file or its whole directory. */
-  private static boolean names(String script, String path) {
+  private static boolean mentionsPath(String script, String path) {
     if (script.contains(path)) {
       return true;
     }

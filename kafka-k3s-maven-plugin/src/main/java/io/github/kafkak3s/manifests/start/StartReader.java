@@ -66,7 +66,7 @@ public final class StartReader {
       for (Container container : pod.workload().containers()) {
         if (BrokerDetector.isCandidate(pod.workload(), container)) {
           candidates.add(container);
-          isOpen |= BrokerDetector.needsLaunch(pod.workload(), container);
+          isOpen |= BrokerDetector.needsStartupAnalysis(pod.workload(), container);
         }
       }
       if (!isOpen) {
@@ -76,14 +76,14 @@ public final class StartReader {
     List<ProcessLaunch> inits = new ArrayList<>();
     Volumes volumes = new Volumes(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
     for (Container init : pod.workload().initContainers()) {
-      inits.add(launch(pod, init, volumes, new ArrayList<>()).launch());
+      inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).traceContainer());
     }
     List<ResolvedPod> servers = new ArrayList<>();
     List<ResolvedPod> likely = new ArrayList<>();
     for (Container container : candidates) {
       List<Unresolved> unresolved = new ArrayList<>();
-      Launched main = launch(pod, container, volumes, unresolved);
-      ProcessLaunch launch = main.launch();
+      Launched main = traceContainer(pod, container, volumes, unresolved);
+      ProcessLaunch launch = main.traceContainer();
       // A sidecar may use the Kafka image only for its CLI tools.
       boolean isKafka = isKafka(container, launch);
       if (isKafka
@@ -105,7 +105,7 @@ public final class StartReader {
     return servers.isEmpty() ? likely.subList(0, Math.min(1, likely.size())) : servers;
   }
 
-  private record Launched(ContainerFiles files, ProcessLaunch launch) {}
+  private record Launched(ContainerFiles files, ProcessLaunch traceContainer) {}
 
   /**
    * The changes that earlier containers made to the pod's volumes.
@@ -124,8 +124,10 @@ public final class StartReader {
         if (mount.isPresent()) {
           written
               .computeIfAbsent(mount.get().volume(), name -> new LinkedHashMap<>())
-              .put(ContainerFiles.inVolume(mount.get(), file.getKey()), file.getValue());
-          launch.original(file.getValue()).ifPresent(key -> copies.put(file.getValue(), key));
+              .put(ContainerFiles.toPathInVolume(mount.get(), file.getKey()), file.getValue());
+          launch
+              .findOriginalFile(file.getValue())
+              .ifPresent(key -> copies.put(file.getValue(), key));
         }
       }
       boolean isHarmless = launch.isFullyAnalyzed()
@@ -140,7 +142,7 @@ public final class StartReader {
     }
   }
 
-  private Launched launch(
+  private Launched traceContainer(
       PodIdentity pod, Container container, Volumes volumes, List<Unresolved> unresolved) {
     Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
@@ -155,11 +157,11 @@ public final class StartReader {
       case ENTRYPOINT ->
         isNamedKafka(container)
             || !launch.program().displayName().isEmpty()
-                && !BrokerDetector.isOther(container.image());
+                && !BrokerDetector.namesOtherProgram(container.image());
       case UNKNOWN ->
         hasNodeVariables(container)
             || isImageOfKafka(container.image()) && !BrokerDetector.usesTools(launch)
-            || mentionsKafka(launch) && !BrokerDetector.isOther(container.image());
+            || mentionsKafka(launch) && !BrokerDetector.namesOtherProgram(container.image());
       // Another program in the image may start Kafka, such as a Python launcher.
       case OTHER ->
         launch.scripts().isEmpty()
@@ -179,7 +181,7 @@ public final class StartReader {
   }
 
   private static boolean isImageOfKafka(ImageRef image) {
-    return image.kafka().isKnown()
+    return image.kafkaImageFamily().isKnown()
         || image.repository().equals("kafka")
         || image.repository().endsWith("/kafka");
   }
@@ -203,6 +205,6 @@ public final class StartReader {
         || container.commandLine().stream()
             .anyMatch(word -> LaunchReader.startsKafkaSomewhere(ShellText.of(word.text())))
         || container.image().repository().contains("kafka")
-            && !container.words("command").isEmpty();
+            && !container.commandWords("command").isEmpty();
   }
 }

@@ -36,20 +36,20 @@ public final class UnsetNamespace {
   /**
    * Returns the namespace used in the bundle's host names, or empty unless there is exactly one.
    */
-  public Optional<String> written() {
+  public Optional<String> namespaceInHostNames() {
     return Optional.of(name()).filter(found -> !found.isEmpty() && !found.equals(ANY));
   }
 
   /**
-   * Returns the namespace that {@link #named} substitutes, or {@code default} if it substitutes
-   * none.
+   * Returns the namespace that {@link #fillInNamespace} substitutes, or {@code default} if it
+   * substitutes none.
    */
-  public String assumed() {
+  public String assumedNamespace() {
     return name().isEmpty() ? "default" : name();
   }
 
   /** Substitutes the namespace for the unknown namespace part of each pod host name in a text. */
-  public ShellText named(ShellText text) {
+  public ShellText fillInNamespace(ShellText text) {
     String raw = text.raw();
     int at = raw.indexOf(BEFORE_DOMAIN);
     if (at < 0 || name().isEmpty()) {
@@ -75,7 +75,7 @@ public final class UnsetNamespace {
       for (String text : texts) {
         for (int at = text.indexOf(DOMAIN); at >= 0; at = text.indexOf(DOMAIN, at + 1)) {
           int start = at;
-          while (start > 0 && isOfLabel(text.charAt(start - 1))) {
+          while (start > 0 && isDnsLabelCharacter(text.charAt(start - 1))) {
             start--;
           }
           if (start < at && start > 0 && text.charAt(start - 1) == '.') {
@@ -96,14 +96,14 @@ public final class UnsetNamespace {
   private static boolean isPodAndService(String raw, int end) {
     int points = 0;
     int at = end - 1;
-    while (at >= 0 && (isOfLabel(raw.charAt(at)) || raw.charAt(at) == '.')) {
+    while (at >= 0 && (isDnsLabelCharacter(raw.charAt(at)) || raw.charAt(at) == '.')) {
       points += raw.charAt(at) == '.' ? 1 : 0;
       at--;
     }
     return points == 1 && (at < 0 || raw.charAt(at) != '\0');
   }
 
-  private static boolean isOfLabel(char c) {
+  private static boolean isDnsLabelCharacter(char c) {
     return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || c == '-';
   }
 }

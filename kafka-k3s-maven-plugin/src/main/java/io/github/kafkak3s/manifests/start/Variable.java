@@ -33,7 +33,7 @@ public record Variable(
 
   /** Returns the value in this pod, or empty if part of it is only known at run time. */
   public Optional<String> value() {
-    return text.known();
+    return text.valueIfKnown();
   }
 
   /** Returns whether the value comes from a Secret and so must not appear in messages. */

@@ -50,7 +50,7 @@ public record BaseCommit(Map<String, String> environment) {
   public boolean isCiBuild() {
     return find().isPresent()
         || CI_VARIABLES.stream()
-            .flatMap(name -> value(name).stream())
+            .flatMap(name -> environmentValue(name).stream())
             .anyMatch(value -> !value.equals("false"));
   }
 
@@ -59,52 +59,56 @@ public record BaseCommit(Map<String, String> environment) {
    * provide it.
    */
   public Optional<String> find() {
-    return first(COMMITS)
-        .or(() -> first(TARGETS).map(BaseCommit::remote))
-        .or(this::ofDrone)
-        .or(this::ofGitHub)
-        .or(() -> ofBranch("CI_COMMIT_BRANCH", "CI_DEFAULT_BRANCH", "CI_COMMIT_BEFORE_SHA"))
+    return firstEnvironmentValue(COMMITS)
+        .or(() -> firstEnvironmentValue(TARGETS).map(BaseCommit::remoteBranchName))
+        .or(this::findDroneBase)
+        .or(this::findGitHubBase)
+        .or(() ->
+            findBranchBuildBase("CI_COMMIT_BRANCH", "CI_DEFAULT_BRANCH", "CI_COMMIT_BEFORE_SHA"))
         // Buildkite does not provide the commit before a push, so use HEAD~1 on the default branch.
-        .or(() -> value("BUILDKITE_PIPELINE_DEFAULT_BRANCH")
-            .map(
-                main -> main.equals(environment.get("BUILDKITE_BRANCH")) ? "HEAD~1" : remote(main)))
-        .or(() -> value("BRANCH_IS_PRIMARY") // Set by Jenkins.
+        .or(() -> environmentValue("BUILDKITE_PIPELINE_DEFAULT_BRANCH")
+            .map(main -> main.equals(environment.get("BUILDKITE_BRANCH"))
+                ? "HEAD~1"
+                : remoteBranchName(main)))
+        .or(() -> environmentValue("BRANCH_IS_PRIMARY") // Set by Jenkins.
             .filter("true"::equals)
-            .map(primary -> before(value("GIT_PREVIOUS_COMMIT"))));
+            .map(primary -> previousCommitOrHead(environmentValue("GIT_PREVIOUS_COMMIT"))));
   }
 
-  private Optional<String> ofDrone() {
-    return value("DRONE_BUILD_EVENT").filter("push"::equals).isPresent()
-        ? ofBranch("DRONE_BRANCH", "DRONE_REPO_BRANCH", "DRONE_COMMIT_BEFORE")
-        : value("DRONE_TARGET_BRANCH").map(BaseCommit::remote);
+  private Optional<String> findDroneBase() {
+    return environmentValue("DRONE_BUILD_EVENT").filter("push"::equals).isPresent()
+        ? findBranchBuildBase("DRONE_BRANCH", "DRONE_REPO_BRANCH", "DRONE_COMMIT_BEFORE")
+        : environmentValue("DRONE_TARGET_BRANCH").map(BaseCommit::remoteBranchName);
   }
 
   /** Reads the base from the JSON event file of a GitHub Actions run. */
-  private Optional<String> ofGitHub() {
-    String name = value("GITHUB_EVENT_NAME").orElse("");
+  private Optional<String> findGitHubBase() {
+    String name = environmentValue("GITHUB_EVENT_NAME").orElse("");
     if (name.equals("schedule")) {
       // Scheduled runs always use the default branch.
       return Optional.of(HEAD);
     }
-    return value("GITHUB_EVENT_PATH")
-        .flatMap(BaseCommit::text)
+    return environmentValue("GITHUB_EVENT_PATH")
+        .flatMap(BaseCommit::readFile)
         // GitHub does not set GITHUB_BASE_REF in a merge queue, so read base_sha from the event.
         .flatMap(event -> name.equals("merge_group")
-            ? field(event, "base_sha")
-            : field(event, "default_branch")
-                .map(main -> of(value("GITHUB_REF_NAME"), main, field(event, "before"))));
+            ? findJsonField(event, "base_sha")
+            : findJsonField(event, "default_branch")
+                .map(main -> chooseBase(
+                    environmentValue("GITHUB_REF_NAME"), main, findJsonField(event, "before"))));
   }
 
-  private Optional<String> ofBranch(String branch, String main, String before) {
-    return value(main).map(name -> of(value(branch), name, value(before)));
+  private Optional<String> findBranchBuildBase(String branch, String main, String before) {
+    return environmentValue(main)
+        .map(name -> chooseBase(environmentValue(branch), name, environmentValue(before)));
   }
 
-  private static String of(Optional<String> branch, String main, Optional<String> before) {
-    return branch.equals(Optional.of(main)) ? before(before) : remote(main);
+  private static String chooseBase(Optional<String> branch, String main, Optional<String> before) {
+    return branch.equals(Optional.of(main)) ? previousCommitOrHead(before) : remoteBranchName(main);
   }
 
   /** Returns the commit before a push. If there is none, HEAD is assumed to be deployed already. */
-  private static String before(Optional<String> commit) {
+  private static String previousCommitOrHead(Optional<String> commit) {
     return commit.filter(sha -> COMMIT.matcher(sha).matches()).orElse(HEAD);
   }
 
@@ -120,19 +124,19 @@ public record BaseCommit(Map<String, String> environment) {
     return "";
   }
 
-  private static String remote(String branch) {
+  private static String remoteBranchName(String branch) {
     return "origin/" + (branch.startsWith(HEADS) ? branch.substring(HEADS.length()) : branch);
   }
 
-  private Optional<String> first(List<String> names) {
-    return names.stream().flatMap(name -> value(name).stream()).findFirst();
+  private Optional<String> firstEnvironmentValue(List<String> names) {
+    return names.stream().flatMap(name -> environmentValue(name).stream()).findFirst();
   }
 
-  private Optional<String> value(String name) {
+  private Optional<String> environmentValue(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
   }
 
-  private static Optional<String> text(String path) {
+  private static Optional<String> readFile(String path) {
     try {
       return Optional.of(Files.readString(Path.of(path)));
     } catch (IOException | IllegalArgumentException e) {
@@ -140,7 +144,7 @@ public record BaseCommit(Map<String, String> environment) {
     }
   }
 
-  private static Optional<String> field(String json, String name) {
+  private static Optional<String> findJsonField(String json, String name) {
     Matcher field = Pattern.compile("\"" + name + "\"\\s*:\\s*\"([^\"\\\\]*)\"").matcher(json);
     return field.find() ? Optional.of(field.group(1)) : Optional.empty();
   }

@@ -46,34 +46,34 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
     try {
       Git.Result repository = git.run("rev-parse", "--is-shallow-repository");
       if (repository.text().isEmpty()) {
-        return unknown(describeGitError(repository.errors()));
+        return failedComparison(describeGitError(repository.errors()));
       }
       String fetch = history.isEmpty()
-          ? fetch(revision, repository.text().get().strip().equals("true"))
+          ? fetchAdvice(revision, repository.text().get().strip().equals("true"))
           : history;
       Optional<String> commit = revision.startsWith("-")
           ? Optional.empty()
-          : git.line("rev-parse", "--verify", "--quiet", revision + "^{commit}");
+          : git.runForOutput("rev-parse", "--verify", "--quiet", revision + "^{commit}");
       if (commit.isEmpty()) {
-        return unknown("the clone does not have this commit. " + fetch);
+        return failedComparison("the clone does not have this commit. " + fetch);
       }
       // Avoid diff --merge-base, which requires Git 2.30.
-      Optional<String> ancestor = git.line("merge-base", "HEAD", commit.get());
+      Optional<String> ancestor = git.runForOutput("merge-base", "HEAD", commit.get());
       if (ancestor.isEmpty()) {
-        return unknown("the clone does not have the merge base of the branches. " + fetch);
+        return failedComparison("the clone does not have the merge base of the branches. " + fetch);
       }
-      Git.Result difference = difference(git, ancestor.get());
+      Git.Result difference = runDiff(git, ancestor.get());
       return difference
           .text()
           .map(text -> new ChangedFiles(parse(text), ""))
-          .orElseGet(() -> unknown(firstLine(difference.errors())));
+          .orElseGet(() -> failedComparison(firstLine(difference.errors())));
     } catch (IOException e) {
-      return unknown(
+      return failedComparison(
           "Git is not installed here. Install it in the image, before the clone is made");
     }
   }
 
-  private static ChangedFiles unknown(String problem) {
+  private static ChangedFiles failedComparison(String problem) {
     return new ChangedFiles(Map.of(), problem);
   }
 
@@ -88,7 +88,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
         : firstLine(errors);
   }
 
-  private static String fetch(String revision, boolean isShallow) {
+  private static String fetchAdvice(String revision, boolean isShallow) {
     String remote = "origin/";
     return "Run before Maven: git fetch " + (isShallow ? "--unshallow " : "") + "origin"
         + (revision.startsWith(remote)
@@ -101,7 +101,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
     return errors.lines().findFirst().orElse("git has failed");
   }
 
-  private static Git.Result difference(Git git, String commit) throws IOException {
+  private static Git.Result runDiff(Git git, String commit) throws IOException {
     return git.run(
         "-c",
         "core.quotePath=false",
@@ -137,14 +137,15 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
         file = (old.equals(NONE) ? line.substring(NEW_NAME.length()) : old).substring(2);
         before.put(file, old.equals(NONE) ? Optional.empty() : Optional.of(""));
       } else if (hunk.matches()) {
-        String text = readOldText(lines, count(hunk.group(1)), count(hunk.group(2)));
+        String text = readOldText(
+            lines, parseHunkLineCount(hunk.group(1)), parseHunkLineCount(hunk.group(2)));
         before.computeIfPresent(file, (name, none) -> none.map(empty -> text));
       }
     }
     return before;
   }
 
-  private static int count(String lines) {
+  private static int parseHunkLineCount(String lines) {
     return lines == null ? 1 : Integer.parseInt(lines);
   }
 

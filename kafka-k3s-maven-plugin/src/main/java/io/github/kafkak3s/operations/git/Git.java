@@ -54,7 +54,7 @@ record Git(List<String> program, Path directory) {
    * Returns the trimmed output of a command. Returns empty if there is no output, the command
    * fails, or Git is not installed.
    */
-  Optional<String> line(String... arguments) {
+  Optional<String> runForOutput(String... arguments) {
     try {
       return run(arguments).text().map(String::strip).filter(text -> !text.isEmpty());
     } catch (IOException e) {

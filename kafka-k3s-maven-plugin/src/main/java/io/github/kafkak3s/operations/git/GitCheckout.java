@@ -40,28 +40,28 @@ public record GitCheckout(String prefix, String url, String branch) {
    */
   public static GitCheckout of(Path directory, String otherwise) {
     Git git = new Git(directory);
-    Optional<String> current = git.line("symbolic-ref", "--short", "-q", "HEAD");
+    Optional<String> current = git.runForOutput("symbolic-ref", "--short", "-q", "HEAD");
     String remote = current
-        .flatMap(branch -> git.line("config", "branch." + branch + ".remote"))
-        .or(() -> git.line("remote")
+        .flatMap(branch -> git.runForOutput("config", "branch." + branch + ".remote"))
+        .or(() -> git.runForOutput("remote")
             .map(names -> names.lines().toList())
             .map(names -> names.contains("origin") ? "origin" : names.get(0)))
         .orElse("origin");
     String head = "refs/remotes/" + remote + "/";
-    Optional<String> branch = git.line("symbolic-ref", "-q", head + "HEAD")
+    Optional<String> branch = git.runForOutput("symbolic-ref", "-q", head + "HEAD")
         .map(name -> name.substring(head.length()))
         .or(() -> current);
     return new GitCheckout(
-        git.line("rev-parse", "--show-prefix").orElse(""),
-        git.line("config", "remote." + remote + ".url")
+        git.runForOutput("rev-parse", "--show-prefix").orElse(""),
+        git.runForOutput("config", "remote." + remote + ".url")
             .flatMap(GitCheckout::withoutCredentials)
             .orElse(otherwise),
         branch.orElse("main"));
   }
 
   /** Returns the last commit that changed a line matching the given text in a directory. */
-  public static Optional<String> lastChange(Path directory, String text) {
-    return new Git(directory).line("log", "-1", "--format=%h", "-G" + text, "--", ".");
+  public static Optional<String> findLastCommitChanging(Path directory, String text) {
+    return new Git(directory).runForOutput("log", "-1", "--format=%h", "-G" + text, "--", ".");
   }
 
   /**

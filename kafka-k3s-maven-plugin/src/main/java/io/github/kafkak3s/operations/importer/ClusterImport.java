@@ -79,11 +79,12 @@ public final class ClusterImport {
    *
    * @param header the comment lines to put at the top of the file
    */
-  public String text(ForeignCluster cluster, List<String> header) {
+  public String renderKafkaYaml(ForeignCluster cluster, List<String> header) {
     KafkaYamlDraft draft = KafkaYamlComposer.compose(cluster);
     Map<List<String>, Integer> replicas = new HashMap<>();
-    for (List<String> path : draft.leaves()) {
-      if (path.get(path.size() - 1).equals("replicas") && draft.at(path) instanceof Integer pods) {
+    for (List<String> path : draft.leafPaths()) {
+      if (path.get(path.size() - 1).equals("replicas")
+          && draft.valueAt(path) instanceof Integer pods) {
         replicas.put(path, pods);
         draft.put(Math.min(pods, MAX_TRIED_REPLICAS), path);
       }
@@ -92,24 +93,25 @@ public final class ClusterImport {
     cluster.nodes().forEach(node -> replacedOptions.addAll(node.replacedOptions()));
     removeRejected(draft, replacedOptions);
     if (!replacedOptions.isEmpty()) {
-      draft.remark(
+      draft.addComment(
           "Settings that the plugin generates anew: " + String.join(", ", replacedOptions) + ".",
           SourceInventory.END);
     }
-    Optional<ManifestModel> compiled = compiler.apply(draft.text());
-    remarkEndingAddresses(cluster, compiled.map(ManifestModel::services).orElse(List.of()), draft);
+    Optional<ManifestModel> compiled = compiler.apply(draft.toYaml());
+    addCommentForRemovedAddresses(
+        cluster, compiled.map(ManifestModel::services).orElse(List.of()), draft);
     KafkaYamlDraft shortest =
         compiled.map(whole -> removeDefaults(draft, whole)).orElse(draft);
     replicas.forEach((path, pods) -> shortest.put(pods, path));
-    header.forEach(line -> shortest.remark(line, List.of()));
-    return shortest.text();
+    header.forEach(line -> shortest.addComment(line, List.of()));
+    return shortest.toYaml();
   }
 
   /**
    * Adds a comment that lists the client addresses of the old cluster for which no Service is
    * generated.
    */
-  private static void remarkEndingAddresses(
+  private static void addCommentForRemovedAddresses(
       ForeignCluster cluster, List<Service> generated, KafkaYamlDraft draft) {
     Set<String> ending = new LinkedHashSet<>(cluster.addresses());
     List<String> bootstrap = new ArrayList<>();
@@ -123,7 +125,7 @@ public final class ClusterImport {
       }
     }
     if (!ending.isEmpty()) {
-      draft.remark(
+      draft.addComment(
           "The new cluster has no Service for " + String.join(", ", ending) + "."
               + (bootstrap.isEmpty()
                   ? ""
@@ -140,11 +142,11 @@ public final class ClusterImport {
   private void removeRejected(KafkaYamlDraft draft, Set<String> replacedOptions) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       Map<List<String>, Finding> refused = new LinkedHashMap<>();
-      for (Finding finding : check.apply(draft.text())) {
+      for (Finding finding : check.apply(draft.toYaml())) {
         if (finding.severity() == Severity.ERROR) {
           enclosingOptionalField(finding.place().pointer())
-              .filter(path -> draft.at(path) != null)
-              .ifPresent(path -> refused.merge(path, finding, ClusterImport::moreImportant));
+              .filter(path -> draft.valueAt(path) != null)
+              .ifPresent(path -> refused.merge(path, finding, ClusterImport::moreImportantFinding));
         }
       }
       if (refused.isEmpty()) {
@@ -158,17 +160,17 @@ public final class ClusterImport {
    * Chooses between two findings for the same field. A finding about a plaintext secret wins, so
    * that the secret is not copied into the generated comment.
    */
-  private static Finding moreImportant(Finding one, Finding other) {
+  private static Finding moreImportantFinding(Finding one, Finding other) {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
   }
 
   private static void replaceWithComment(
       List<String> path, Finding finding, KafkaYamlDraft draft, Set<String> replacedOptions) {
     String name = path.get(path.size() - 1);
-    Object value = draft.at(path);
+    Object value = draft.valueAt(path);
     draft.remove(path);
-    boolean isInOAuth =
-        name.contains("oauthbearer") && draft.at(List.of(KafkaYamlComposer.SPEC, "oauth")) != null;
+    boolean isInOAuth = name.contains("oauthbearer")
+        && draft.valueAt(List.of(KafkaYamlComposer.SPEC, "oauth")) != null;
     boolean isReplaced =
         finding.rule().equals(InputRules.OWNED_OPTION) && (!name.matches(SECURITY) || isInOAuth);
     if (isReplaced || name.matches(TRANSLATED)) {
@@ -177,9 +179,10 @@ public final class ClusterImport {
     }
     boolean isShown =
         !(value instanceof Map<?, ?>) && !finding.rule().equals(InputRules.PLAIN_SECRET);
-    String shown =
-        isShown ? SecretMask.mask(name + ": " + Texts.shown(value.toString()), "", false) : name;
-    draft.remark(
+    String shown = isShown
+        ? SecretMask.mask(name + ": " + Texts.shortenForDisplay(value.toString()), "", false)
+        : name;
+    draft.addComment(
         "Left out: " + shown + " (" + finding.rule().id() + ": " + finding.message() + ")", path);
   }
 
@@ -196,10 +199,10 @@ public final class ClusterImport {
   /** Returns a draft without the values whose removal does not change the compiled cluster. */
   private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft, ManifestModel whole) {
     KafkaYamlDraft shortest = draft;
-    for (List<String> path : draft.leaves()) {
+    for (List<String> path : draft.leafPaths()) {
       if (path.get(0).equals(KafkaYamlComposer.SPEC) && !DECLARED.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
-        Optional<ManifestModel> other = compiler.apply(shorter.text());
+        Optional<ManifestModel> other = compiler.apply(shorter.toYaml());
         if (other.isPresent() && isSame(whole, other.get(), path)) {
           shortest = shorter;
         }
@@ -223,13 +226,14 @@ public final class ClusterImport {
     List<KafkaNode> others = other.firstNodes().stream().filter(counts).toList();
     boolean isSame = nodes.size() == others.size();
     for (int i = 0; i < nodes.size() && isSame; i++) {
-      isSame = options(nodes.get(i), others.get(i)).equals(options(others.get(i), nodes.get(i)));
+      isSame = effectiveSettings(nodes.get(i), others.get(i))
+          .equals(effectiveSettings(others.get(i), nodes.get(i)));
     }
     return isSame;
   }
 
   /** Returns a node's effective values for all settings that either node declares. */
-  private static Map<String, String> options(KafkaNode node, KafkaNode other) {
+  private static Map<String, String> effectiveSettings(KafkaNode node, KafkaNode other) {
     Set<String> names = new LinkedHashSet<>();
     for (KafkaNode each : List.of(node, other)) {
       each.effective().all().stream().map(NodeOption::name).forEach(names::add);
@@ -241,8 +245,9 @@ public final class ClusterImport {
           name,
           node.effective()
               .catalogue()
-              .broker(name)
-              .filter(option -> value.indexOf('$') < 0 && option.problem(value).isEmpty())
+              .findBrokerProperty(name)
+              .filter(
+                  option -> value.indexOf('$') < 0 && option.findProblem(value).isEmpty())
               .map(option -> option.normalize(value))
               .orElse(value));
     }

@@ -74,7 +74,7 @@ final class CreatedTopics {
         continue;
       }
       if (i < names.size()) {
-        topic.put(names.get(i), KafkaYamlComposer.typed(fields[i]));
+        topic.put(names.get(i), KafkaYamlComposer.parseScalar(fields[i]));
       } else {
         topic.put("config", Map.of("cleanup.policy", fields[i]));
       }
@@ -101,7 +101,7 @@ final class CreatedTopics {
       String value = Objects.toString(argument.group(2), "");
       Matcher setting = SETTING.matcher(value);
       if (option.equals("--config") && setting.matches()) {
-        config.put(setting.group(1), KafkaYamlComposer.typed(setting.group(2)));
+        config.put(setting.group(1), KafkaYamlComposer.parseScalar(setting.group(2)));
       } else if (FLAGS.contains(option) && value.contains("<unknown>")) {
         unknown.add("further arguments");
       } else if (!isCarriedOver(option, call)) {
@@ -136,7 +136,8 @@ final class CreatedTopics {
     Map<String, Object> first = topics.putIfAbsent(name, topic);
     if (first != null && !first.equals(topic)) {
       remarks.accept(
-          "Left out: a second definition of %s, %s.".formatted(name, CommentedYaml.inline(topic)),
+          "Left out: a second definition of %s, %s."
+              .formatted(name, CommentedYaml.toFlowStyle(topic)),
           List.of("spec", "topics", name));
     }
   }

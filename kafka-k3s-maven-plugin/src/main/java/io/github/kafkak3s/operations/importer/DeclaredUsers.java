@@ -54,16 +54,18 @@ final class DeclaredUsers {
       boolean isForClients =
           !listener.lookingAt() || listeners.stream().anyMatch(listener.group(1)::equalsIgnoreCase);
       if (option.name().endsWith(JaasSource.OPTION) && isForClients) {
-        users.add(JaasText.option(option.text().raw().replace('\0', UNKNOWN)));
+        users.addUsersFromJaas(JaasText.option(option.text().raw().replace('\0', UNKNOWN)));
       }
     }
     for (ConfigFile file : node.files()) {
-      users.file(file.text());
+      users.addUsersFromJaasFile(file.text());
     }
     for (ContainerRun run : node.runs()) {
       for (ScriptRun script : run.runs()) {
-        script.files().values().forEach(users::file);
-        script.starts().forEach(start -> start.files().values().forEach(users::file));
+        script.files().values().forEach(users::addUsersFromJaasFile);
+        script
+            .starts()
+            .forEach(start -> start.files().values().forEach(users::addUsersFromJaasFile));
       }
       for (Command command : run.commands()) {
         Matcher scram = SCRAM.matcher(command.text());
@@ -78,14 +80,14 @@ final class DeclaredUsers {
     return users.names;
   }
 
-  private void file(LocatedText text) {
+  private void addUsersFromJaasFile(LocatedText text) {
     String raw = text.text().raw();
     if (raw.contains(JaasSource.SECTION)) {
-      add(JaasText.file(raw.replace('\0', UNKNOWN)));
+      addUsersFromJaas(JaasText.parseFile(raw.replace('\0', UNKNOWN)));
     }
   }
 
-  private void add(Optional<JaasText> jaas) {
+  private void addUsersFromJaas(Optional<JaasText> jaas) {
     if (jaas.flatMap(JaasText::fault).isPresent()) {
       names.add(String.valueOf(UNKNOWN));
     }

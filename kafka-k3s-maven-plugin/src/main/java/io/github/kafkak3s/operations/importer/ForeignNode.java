@@ -67,12 +67,14 @@ record ForeignNode(
               size -> Quantity.parse(size).map(Quantity::amount).orElse(BigDecimal.ZERO)))
           .orElse("");
       boolean isOneClass = classes.stream().distinct().count() == 1;
-      String remark = differing("sizes", sizes, "") + differing("classes", classes, logDir);
+      String remark = describeDifferingValues("sizes", sizes, "")
+          + describeDifferingValues("classes", classes, logDir);
       return new Disk(
           smallest, classes.get(0), sizes.size(), isOneClass ? logDir : "", user, remark.strip());
     }
 
-    private static String differing(String what, List<String> values, String lostDir) {
+    private static String describeDifferingValues(
+        String what, List<String> values, String lostDir) {
       List<String> different = values.stream().distinct().toList();
       return different.size() == 1
           ? ""

@@ -56,33 +56,35 @@ final class KafkaYamlComposer {
     draft.put(cluster.name(), "metadata", "name");
     draft.put(cluster.namespace(), "metadata", "namespace");
     if (cluster.namespace().isEmpty()) {
-      draft.remark("The manifests name no namespace; it is named like the cluster.", METADATA);
+      draft.addComment("The manifests name no namespace; it is named like the cluster.", METADATA);
     }
     fields(name -> !SECURITY.contains(name));
     if (cluster.reusesDisks()) {
       draft.put(false, SPEC, "bootstrap");
     } else if (cluster.hasKnownDisks()) {
       Disk disk = cluster.nodes().get(0).shape().disk();
-      draft.remark(
+      draft.addComment(
           "To reuse the old disks instead (docs/taking-over-disks.md), write clusterId and"
               + " bootstrap: false, and here runAsUser: %s and storage.logDir: %s."
                   .formatted(disk.user() > 0 ? disk.user() : "1000", disk.logDir()),
           List.of(SPEC, POOLS));
     }
-    Map<String, List<ForeignNode>> pools = pools();
-    pools.forEach(this::pool);
-    listeners();
+    Map<String, List<ForeignNode>> pools = groupIntoPools();
+    pools.forEach(this::putNodePool);
+    putListeners();
     fields(SECURITY::contains);
     cluster.users().forEach((name, user) -> {
-      draft.declare(user, List.of(SPEC, "users", name));
+      draft.putMapEvenIfEmpty(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
         // Omit groups, because a user's consumer group defaults to the user name.
         draft.remove(List.of(SPEC, "users", name, "groups"));
       }
     });
-    options(pools);
-    cluster.topics().forEach((name, topic) -> draft.declare(topic, List.of(SPEC, "topics", name)));
-    cluster.remarks().forEach((path, texts) -> texts.forEach(text -> draft.remark(text, path)));
+    putKafkaSettings(pools);
+    cluster
+        .topics()
+        .forEach((name, topic) -> draft.putMapEvenIfEmpty(topic, List.of(SPEC, "topics", name)));
+    cluster.remarks().forEach((path, texts) -> texts.forEach(text -> draft.addComment(text, path)));
     return draft;
   }
 
@@ -98,7 +100,7 @@ final class KafkaYamlComposer {
    * Groups Kafka nodes into pools. The nodes of a pool have consecutive ids and the same roles,
    * disks, resources and scheduling.
    */
-  private Map<String, List<ForeignNode>> pools() {
+  private Map<String, List<ForeignNode>> groupIntoPools() {
     Map<Shape, List<List<ForeignNode>>> alike = new LinkedHashMap<>();
     for (ForeignNode node : cluster.nodes().stream()
         .sorted(Comparator.comparingInt(ForeignNode::id))
@@ -115,7 +117,7 @@ final class KafkaYamlComposer {
     List<List<ForeignNode>> all = alike.values().stream().flatMap(List::stream).toList();
     Map<String, List<ForeignNode>> pools = new LinkedHashMap<>();
     for (List<ForeignNode> nodes : all) {
-      String name = name(nodes, all.size() == 1);
+      String name = chooseName(nodes, all.size() == 1);
       String free = name;
       for (int i = 2; pools.containsKey(free); i++) {
         free = name + "-" + i;
@@ -130,21 +132,23 @@ final class KafkaYamlComposer {
    * that PVC names stay the same. If the pool's nodes come from several workloads, the pool is
    * named after the cluster or after the nodes' role.
    */
-  private String name(List<ForeignNode> nodes, boolean isOnly) {
+  private String chooseName(List<ForeignNode> nodes, boolean isOnly) {
     String home = nodes.get(0).workloadName();
     String start = cluster.name() + "-";
     if (nodes.stream().allMatch(node -> node.workloadName().equals(home))) {
       return home.startsWith(start) ? home.substring(start.length()) : home;
     }
     Set<Role> roles = nodes.get(0).shape().roles();
-    return isOnly ? cluster.name() : roles.size() == 1 ? roles.iterator().next().word() : "node";
+    return isOnly
+        ? cluster.name()
+        : roles.size() == 1 ? roles.iterator().next().configValue() : "node";
   }
 
-  private void pool(String name, List<ForeignNode> nodes) {
+  private void putNodePool(String name, List<ForeignNode> nodes) {
     Shape shape = nodes.get(0).shape();
     Disk disk = shape.disk();
     if (shape.roles().size() == 1) {
-      draft.put(shape.roles().stream().map(Role::word).toList(), SPEC, POOLS, name, "roles");
+      draft.put(shape.roles().stream().map(Role::configValue).toList(), SPEC, POOLS, name, "roles");
     }
     draft.put(nodes.size(), SPEC, POOLS, name, "replicas");
     draft.put(nodes.get(0).id(), SPEC, POOLS, name, "firstNodeId");
@@ -157,14 +161,18 @@ final class KafkaYamlComposer {
     draft.put(disk.volumes(), SPEC, POOLS, name, "storage", "volumes");
     draft.put(cluster.reusesDisks() ? disk.logDir() : "", SPEC, POOLS, name, "storage", "logDir");
     draft.put(
-        MemoryFields.complete(shape.resources(), shape.heap()), SPEC, POOLS, name, "resources");
+        MemoryFields.completeResources(shape.resources(), shape.heap()),
+        SPEC,
+        POOLS,
+        name,
+        "resources");
     draft.put(shape.heap(), SPEC, POOLS, name, "heap");
     shape.scheduling().forEach((field, value) -> draft.put(value, SPEC, POOLS, name, field));
-    draft.remark(disk.remark(), List.of(SPEC, POOLS, name, "storage"));
+    draft.addComment(disk.remark(), List.of(SPEC, POOLS, name, "storage"));
   }
 
   /** Writes each Kafka setting cluster-wide if it has a single value, and per pool otherwise. */
-  private void options(Map<String, List<ForeignNode>> pools) {
+  private void putKafkaSettings(Map<String, List<ForeignNode>> pools) {
     Map<String, Set<String>> values = new LinkedHashMap<>();
     cluster
         .nodes()
@@ -173,12 +181,12 @@ final class KafkaYamlComposer {
                 values.computeIfAbsent(name, option -> new TreeSet<>()).add(value)));
     if (!values.containsKey(AUTO_CREATE)) {
       draft.put(true, SPEC, CONFIG, AUTO_CREATE);
-      draft.remark(
+      draft.addComment(
           "Kafka's default, on which clients may rely.", List.of(SPEC, CONFIG, AUTO_CREATE));
     }
     values.forEach((name, all) -> {
       if (all.stream().anyMatch(value -> !SecretMask.mask(value, "", false).equals(value))) {
-        draft.remark(
+        draft.addComment(
             "Left out: " + name + " (KK0008: there is a secret in its value)",
             List.of(SPEC, CONFIG, name));
         return;
@@ -186,17 +194,18 @@ final class KafkaYamlComposer {
       if (name.matches(CLASS_OPTION)
           && !hasCustomImage()
           && all.stream().anyMatch(PluggableClasses::hasThirdPartyClass)) {
-        draft.remark(
+        draft.addComment(
             "Left out: " + name + ": " + String.join(", ", all)
                 + " (Kafka has no such class, and would not start; an image of your own can have it)",
             List.of(SPEC, CONFIG, name));
         return;
       }
       if (all.contains("")) {
-        draft.remark("Left out: " + name + " (its value is empty)", List.of(SPEC, CONFIG, name));
+        draft.addComment(
+            "Left out: " + name + " (its value is empty)", List.of(SPEC, CONFIG, name));
       }
       if (all.size() == 1) {
-        draft.put(typed(all.iterator().next()), SPEC, CONFIG, name);
+        draft.put(parseScalar(all.iterator().next()), SPEC, CONFIG, name);
         return;
       }
       pools.forEach((pool, nodes) -> {
@@ -204,10 +213,10 @@ final class KafkaYamlComposer {
         List<String> inPool =
             nodes.stream().map(node -> node.options().get(name)).distinct().toList();
         if (inPool.get(0) != null) {
-          draft.put(typed(inPool.get(0)), path);
+          draft.put(parseScalar(inPool.get(0)), path);
         }
         if (inPool.size() > 1 && ComputedOptions.fieldFor(name).isEmpty()) {
-          draft.remark("The nodes of this pool had different values of " + name + ".", path);
+          draft.addComment("The nodes of this pool had different values of " + name + ".", path);
         }
       });
     });
@@ -223,7 +232,7 @@ final class KafkaYamlComposer {
   }
 
   /** Converts numeric and boolean text to typed values, so that they are written without quotes. */
-  static Object typed(String text) {
+  static Object parseScalar(String text) {
     if (text.equals("true") || text.equals("false")) {
       return Boolean.valueOf(text);
     }
@@ -234,7 +243,7 @@ final class KafkaYamlComposer {
    * Writes the listeners, preserving client ports. The replication and controller listeners move if
    * their ports conflict.
    */
-  private void listeners() {
+  private void putListeners() {
     boolean isTls = cluster.listeners().stream().anyMatch(ForeignListener::isEncrypted);
     int offset = isTls ? TLS_OFFSET : 0;
     Set<Integer> ports = new TreeSet<>();
@@ -252,7 +261,7 @@ final class KafkaYamlComposer {
       boolean isExposed = !listener.expose().isEmpty();
       if (isExposed || !isDefault) {
         int port = isExposed ? reservePort(listener.port(), taken) : listener.port();
-        String name = names.add(name(listener)) ? name(listener) : "CLIENT_" + port;
+        String name = names.add(chooseName(listener)) ? chooseName(listener) : "CLIENT_" + port;
         draft.put(fields(listener, port, isTls), SPEC, LISTENERS, name);
       }
     }
@@ -304,7 +313,7 @@ final class KafkaYamlComposer {
    * Returns the listener's name if it is valid in kafka.yaml and not reserved, or else
    * {@code CLIENT_<port>}.
    */
-  private static String name(ForeignListener listener) {
+  private static String chooseName(ForeignListener listener) {
     String name = listener.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
     boolean isUsable = name.matches("[A-Z][A-Z0-9]*(_[A-Z0-9]+)*") && name.length() <= 15;
     return isUsable && !name.matches("(REPLICATION|CONTROLLER)(_TLS)?")

@@ -25,21 +25,21 @@ final class KafkaYamlDraft {
         value == null || value.equals("") || value.equals(Map.of()) || value.equals(List.of());
     if (!isEmpty) {
       getOrCreateMap(tree, path.subList(0, path.size() - 1))
-          .put(path.get(path.size() - 1), copied(value));
+          .put(path.get(path.size() - 1), deepCopy(value));
     }
   }
 
   /** Adds a map that is kept even when empty, such as a topic declaration. */
-  void declare(Map<String, Object> value, List<String> path) {
+  void putMapEvenIfEmpty(Map<String, Object> value, List<String> path) {
     declared.add(path);
     Map<String, Object> map = getOrCreateMap(tree, path);
-    value.forEach((key, inner) -> map.put(key, copied(inner)));
+    value.forEach((key, inner) -> map.put(key, deepCopy(inner)));
   }
 
-  private static Object copied(Object value) {
+  private static Object deepCopy(Object value) {
     if (value instanceof Map<?, ?> map) {
       Map<String, Object> copy = new LinkedHashMap<>();
-      map.forEach((key, inner) -> copy.put((String) key, copied(inner)));
+      map.forEach((key, inner) -> copy.put((String) key, deepCopy(inner)));
       return copy;
     }
     return value;
@@ -47,7 +47,7 @@ final class KafkaYamlDraft {
 
   /** Removes a value and any parent maps that become empty. Their comments stay. */
   void remove(List<String> path) {
-    Object above = at(path.subList(0, path.size() - 1));
+    Object above = valueAt(path.subList(0, path.size() - 1));
     if (above instanceof Map<?, ?> map) {
       map.remove(path.get(path.size() - 1));
       if (map.isEmpty() && !declared.contains(path.subList(0, path.size() - 1))) {
@@ -59,7 +59,7 @@ final class KafkaYamlDraft {
   /** Returns a copy without the value at the given path. */
   KafkaYamlDraft without(List<String> path) {
     KafkaYamlDraft other = new KafkaYamlDraft();
-    tree.forEach((key, value) -> other.tree.put(key, copied(value)));
+    tree.forEach((key, value) -> other.tree.put(key, deepCopy(value)));
     remarks.forEach((about, texts) -> other.remarks.put(about, new ArrayList<>(texts)));
     other.declared.addAll(declared);
     other.remove(path);
@@ -67,7 +67,7 @@ final class KafkaYamlDraft {
   }
 
   /** Returns the value at a path, or null if there is none. */
-  Object at(List<String> path) {
+  Object valueAt(List<String> path) {
     Object here = tree;
     for (String key : path) {
       here = here instanceof Map<?, ?> map ? map.get(key) : null;
@@ -76,14 +76,14 @@ final class KafkaYamlDraft {
   }
 
   /** Attaches a comment to a path. */
-  void remark(String text, List<String> path) {
+  void addComment(String text, List<String> path) {
     if (!text.isEmpty()) {
-      remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(Texts.visible(text));
+      remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(Texts.escapeInvisible(text));
     }
   }
 
   /** Returns the paths of all non-map values, in order. */
-  List<List<String>> leaves() {
+  List<List<String>> leafPaths() {
     List<List<String>> leaves = new ArrayList<>();
     addLeaves(tree, List.of(), leaves);
     return leaves;
@@ -102,7 +102,7 @@ final class KafkaYamlDraft {
   }
 
   /** Returns the draft as YAML text. */
-  String text() {
+  String toYaml() {
     return CommentedYaml.write(tree, remarks);
   }
 

@@ -27,13 +27,13 @@ final class MemoryFields {
    * Returns the maximum heap from JVM options in kafka.yaml format, or an empty string if it is not
    * set.
    */
-  static String heap(String jvmOptions) {
+  static String parseMaxHeap(String jvmOptions) {
     Matcher matcher = HEAP.matcher(jvmOptions);
     String heap = "";
     while (matcher.find()) {
       boolean isKibi = matcher.group(2).equalsIgnoreCase("k");
       heap = isKibi
-          ? Digits.number(matcher.group(1), 9) / 1024 + "m"
+          ? Digits.parseOrMinusOne(matcher.group(1), 9) / 1024 + "m"
           : matcher.group(1) + matcher.group(2).toLowerCase(Locale.ROOT);
     }
     return heap;
@@ -41,7 +41,7 @@ final class MemoryFields {
 
   /** Returns whether JVM options set the heap size and nothing else. */
   static boolean setsOnlyHeap(String jvmOptions) {
-    return !heap(jvmOptions).isEmpty()
+    return !parseMaxHeap(jvmOptions).isEmpty()
         && jvmOptions.replaceAll("-Xm[sx]\\w+", "").isBlank();
   }
 
@@ -50,28 +50,28 @@ final class MemoryFields {
    * memory request otherwise defaults to twice the heap, and the memory limit defaults to the
    * request.
    */
-  static Map<String, Map<String, Object>> complete(
+  static Map<String, Map<String, Object>> completeResources(
       Map<String, Map<String, String>> resources, String heap) {
     Map<String, String> requests = new LinkedHashMap<>(resources.getOrDefault(REQUESTS, Map.of()));
     Map<String, String> limits = new LinkedHashMap<>(resources.getOrDefault(LIMITS, Map.of()));
     limits.forEach(requests::putIfAbsent);
     if (!requests.containsKey(MEMORY) && !heap.isEmpty()) {
-      long twice = 2L * Digits.number(heap.substring(0, heap.length() - 1), 9);
+      long twice = 2L * Digits.parseOrMinusOne(heap.substring(0, heap.length() - 1), 9);
       requests.put(MEMORY, twice + (heap.endsWith("g") ? "Gi" : "Mi"));
     }
     if (requests.containsKey(MEMORY)) {
       limits.putIfAbsent(MEMORY, requests.get(MEMORY));
     }
     Map<String, Map<String, Object>> complete = new LinkedHashMap<>();
-    complete.put(REQUESTS, typed(requests));
-    complete.put(LIMITS, typed(limits));
+    complete.put(REQUESTS, parseAmounts(requests));
+    complete.put(LIMITS, parseAmounts(limits));
     complete.values().removeIf(Map::isEmpty);
     return complete;
   }
 
-  private static Map<String, Object> typed(Map<String, String> amounts) {
+  private static Map<String, Object> parseAmounts(Map<String, String> amounts) {
     Map<String, Object> typed = new LinkedHashMap<>();
-    amounts.forEach((name, amount) -> typed.put(name, KafkaYamlComposer.typed(amount)));
+    amounts.forEach((name, amount) -> typed.put(name, KafkaYamlComposer.parseScalar(amount)));
     return typed;
   }
 }

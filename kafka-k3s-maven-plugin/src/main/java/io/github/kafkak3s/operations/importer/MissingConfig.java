@@ -117,7 +117,7 @@ final class MissingConfig {
   }
 
   /** Returns whether a setting gets its value from a missing ConfigMap or Secret. */
-  boolean supplies(NodeOption option) {
+  boolean suppliesValueOf(NodeOption option) {
     return option.variable().map(Variable::name).filter(variables::contains).isPresent();
   }
 
@@ -127,7 +127,7 @@ final class MissingConfig {
   }
 
   /** Returns comments that list the missing configuration and explain how to add it. */
-  List<String> remarks() {
+  List<String> buildComments() {
     List<String> remarks = new ArrayList<>();
     if (!uses.isEmpty()) {
       List<String> all = new ArrayList<>();

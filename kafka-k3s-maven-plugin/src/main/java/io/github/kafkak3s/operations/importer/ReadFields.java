@@ -33,7 +33,7 @@ final class ReadFields {
   /**
    * Returns the scalar at a path and marks it as read. Returns an empty string if there is none.
    */
-  String text(YamlNode from, String... path) {
+  String consumeText(YamlNode from, String... path) {
     YamlNode value = from == null ? null : from.at(path);
     if (value instanceof YamlScalar) {
       read.add(value);
@@ -64,16 +64,17 @@ final class ReadFields {
       String[] pathAndValue = pattern.split("=", 2);
       List<YamlNode> matches = from == null ? List.of() : List.of(from);
       for (String key : pathAndValue[0].split("/", -1)) {
-        matches = matches.stream().flatMap(parent -> children(parent, key)).toList();
+        matches =
+            matches.stream().flatMap(parent -> matchingChildren(parent, key)).toList();
       }
       matches.stream()
           .filter(value -> pathAndValue.length == 1
-              || CommentedYaml.inline(YamlTrees.of(value)).equals(pathAndValue[1]))
+              || CommentedYaml.toFlowStyle(YamlTrees.of(value)).equals(pathAndValue[1]))
           .forEach(read::add);
     }
   }
 
-  private static Stream<YamlNode> children(YamlNode parent, String key) {
+  private static Stream<YamlNode> matchingChildren(YamlNode parent, String key) {
     Pattern pattern = Pattern.compile(key);
     return Stream.concat(
         parent.itemsAt().stream(),
@@ -83,15 +84,15 @@ final class ReadFields {
   }
 
   /** Returns the map at a path as strings and marks it as read. */
-  Map<String, String> texts(YamlNode from, String... path) {
-    return K8sObject.texts(consume(from, path));
+  Map<String, String> consumeStringMap(YamlNode from, String... path) {
+    return K8sObject.toStringMap(consume(from, path));
   }
 
   /**
    * Returns the shortest paths that cover all unread fields, for example
    * {@code listeners[external].configuration}.
    */
-  List<String> unread(YamlNode root) {
+  List<String> unreadPaths(YamlNode root) {
     List<String> paths = new ArrayList<>();
     if (root != null) {
       addUnread(root, "", paths);

@@ -28,8 +28,10 @@ import java.util.stream.IntStream;
 /**
  * Records which objects, fields and environment variables of a cluster defined by plain workloads
  * are covered by the imported kafka.yaml. {@link SourceInventory} lists everything else in
- * comments. <p>The patterns in this class match fields that only connect objects with each other,
- * and values that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
+ * comments.
+ *
+ * <p>The patterns in this class match fields that only connect objects with each other, and values
+ * that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
  */
 final class ReplacedWorkloads {
   private static final String WORKLOAD = """
@@ -78,11 +80,12 @@ final class ReplacedWorkloads {
   }
 
   /** Returns the closing comments for the import of a cluster. */
-  static List<String> remarks(ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
-    return new ReplacedWorkloads(bundle, cluster, imported).remarks();
+  static List<String> buildClosingComments(
+      ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
+    return new ReplacedWorkloads(bundle, cluster, imported).buildClosingComments();
   }
 
-  private List<String> remarks() {
+  private List<String> buildClosingComments() {
     for (KafkaNode node : cluster.nodes()) {
       if (node.index() == 0) {
         markWorkload(node);
@@ -100,20 +103,21 @@ final class ReplacedWorkloads {
         .flatMap(workload -> supportingObjects(workload).stream())
         .filter(object -> !shared.contains(object))
         .forEach(this::markSupportingObject);
-    return inventory.remarks();
+    return inventory.buildClosingComments();
   }
 
   private void markWorkload(KafkaNode node) {
     Workload workload = node.workload();
     YamlNode pod = workload.podSpec();
     YamlNode spec = workload.object().node().at("spec");
-    inventory.replace(workload.object());
+    inventory.markReplaced(workload.object());
     inventory.consumeMetadata(workload.template());
     fields.consumeMatching(spec, WORKLOAD);
     fields.consumeMatching(pod, POD);
     fields.consumeMatching(node.container().node(), CONTAINER);
     PodFields.of(pod).keySet().forEach(name -> fields.consume(pod, name));
-    for (String label : K8sObject.texts(spec.at("selector", "matchLabels")).keySet()) {
+    for (String label :
+        K8sObject.toStringMap(spec.at("selector", "matchLabels")).keySet()) {
       fields.consume(workload.template(), "metadata", "labels", label);
       fields.consume(workload.object().node(), "metadata", "labels", label);
     }
@@ -143,8 +147,8 @@ final class ReplacedWorkloads {
           .anyMatch(mount -> mount.volume().equals(name) && node.isDataMount(mount));
       Optional<String> size = Quantity.parse(
               claim.textAt("spec", "resources", "requests", "storage"))
-          .map(Quantity::canonical);
-      if (holdsRecords && size.equals(Quantity.parse(disk.size()).map(Quantity::canonical))) {
+          .map(Quantity::toCanonicalForm);
+      if (holdsRecords && size.equals(Quantity.parse(disk.size()).map(Quantity::toCanonicalForm))) {
         inventory.consumeMetadata(claim);
         fields.consumeMatching(claim, CLAIM);
         fields.consume(claim, "spec", "resources", "requests", "storage");
@@ -183,7 +187,7 @@ final class ReplacedWorkloads {
   private static boolean readsAll(
       KafkaNode node, ConfigKey key, List<PropertiesText.Entry> entries) {
     List<Optional<NodeOption>> options =
-        entries.stream().map(entry -> node.declared().explicit(entry.key())).toList();
+        entries.stream().map(entry -> node.declared().findExplicit(entry.key())).toList();
     Set<Place> lines =
         entries.stream().map(entry -> key.placeOfLine(entry.line())).collect(Collectors.toSet());
     return options.stream().allMatch(Optional::isPresent)
@@ -245,7 +249,7 @@ final class ReplacedWorkloads {
   }
 
   private void markSupportingObject(K8sObject object) {
-    inventory.replace(object);
+    inventory.markReplaced(object);
     YamlNode spec = object.node().at("spec");
     fields.consumeMatching(spec, object.is("Service") ? SERVICE : "selector podSelector");
     ConfigKey.of(object).values().stream()

@@ -24,7 +24,7 @@ final class SecurityFields {
    *     if no listener had it
    * @param oauth the {@code oauth} field; empty if unknown
    */
-  static List<ForeignListener> put(
+  static List<ForeignListener> addSecurityFields(
       List<ForeignListener> listeners,
       boolean hasAuthorizer,
       boolean hasUsers,
@@ -39,7 +39,7 @@ final class SecurityFields {
     }
     boolean isAuthenticated = listeners.stream().anyMatch(ForeignListener::isAuthenticated);
     if (isAuthenticated) {
-      List<String> mechanisms = mechanisms(listeners, oauth);
+      List<String> mechanisms = chooseSaslMechanisms(listeners, oauth);
       fields.put(
           "authentication",
           mechanisms.isEmpty()
@@ -50,7 +50,7 @@ final class SecurityFields {
       }
       remarks.accept(
           "Passwords are not copied. Clients have the permissions under users.", AUTHENTICATION);
-      listeners.forEach(listener -> compareClients(listener, mechanisms, remarks));
+      listeners.forEach(listener -> addCommentIfClientsMustChange(listener, mechanisms, remarks));
     } else if (hasUsers) {
       fields.put("authentication", "scram-sha-512");
       remarks.accept(
@@ -80,7 +80,7 @@ final class SecurityFields {
                     + (isOpen
                         ? "the external listener " + listener.unsupportedAccess()
                         : listener.name() + " with expose: "
-                            + CommentedYaml.inline(listener.expose()))
+                            + CommentedYaml.toFlowStyle(listener.expose()))
                     + " (KK8001: external clients without authentication)",
                 LISTENERS);
             return false;
@@ -98,7 +98,7 @@ final class SecurityFields {
   /**
    * Returns the SASL mechanisms for kafka.yaml, or an empty list if clients use only certificates.
    */
-  private static List<String> mechanisms(
+  private static List<String> chooseSaslMechanisms(
       List<ForeignListener> listeners, Map<String, Object> oauth) {
     boolean hasTokens = !oauth.isEmpty()
         && listeners.stream().anyMatch(listener -> listener.mechanisms().contains(TOKENS));
@@ -114,7 +114,7 @@ final class SecurityFields {
   }
 
   /** Adds a comment if a listener's clients must change their security settings. */
-  private static void compareClients(
+  private static void addCommentIfClientsMustChange(
       ForeignListener listener, List<String> mechanisms, BiConsumer<String, List<String>> remarks) {
     boolean isSame = listener.isSasl()
         ? listener.protocol().isEncrypted()

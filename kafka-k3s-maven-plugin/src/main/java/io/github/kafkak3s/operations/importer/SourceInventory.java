@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the closing comments of an imported kafka.yaml, which account for every source object. An
- * object is listed as left out unless a reader calls {@link #replace}, and a field of a replaced
- * object is listed unless a reader consumes it. So input that no reader knows is never lost
- * silently.
+ * object is listed as left out unless a reader calls {@link #markReplaced}, and a field of a
+ * replaced object is listed unless a reader consumes it. So input that no reader knows is never
+ * lost silently.
  */
 final class SourceInventory {
   /** The key path under which comments appear at the end of the file. */
@@ -45,7 +45,7 @@ final class SourceInventory {
         set.objects().stream().collect(Collectors.groupingBy(K8sObject::id, Collectors.counting()));
     set.ofKind("Namespace").stream()
         .filter(object -> object.name().equals(namespace))
-        .forEach(this::replace);
+        .forEach(this::markReplaced);
   }
 
   ReadFields fields() {
@@ -53,7 +53,7 @@ final class SourceInventory {
   }
 
   /** Records that kafka.yaml takes the place of an object. */
-  void replace(K8sObject object) {
+  void markReplaced(K8sObject object) {
     replaced.add(object);
     fields.consumeMatching(object.node(), BOOKKEEPING);
     consumeMetadata(object.node());
@@ -73,32 +73,33 @@ final class SourceInventory {
   }
 
   /** Returns the comments. Call this method after all readers have finished. */
-  List<String> remarks() {
+  List<String> buildClosingComments() {
     List<String> remarks = new ArrayList<>();
-    add("Replaced by this file", replaced.stream().map(this::name).toList(), remarks);
+    addListComment(
+        "Replaced by this file", replaced.stream().map(this::describeObject).toList(), remarks);
     for (K8sObject object : replaced) {
-      List<String> unread = fields.unread(object.node()).stream()
+      List<String> unread = fields.unreadPaths(object.node()).stream()
           .map(path -> path.replaceFirst("^spec\\.(template\\.(spec\\.)?)?", ""))
           .toList();
-      add("Not carried over from " + name(object), unread, remarks);
+      addListComment("Not carried over from " + describeObject(object), unread, remarks);
     }
-    add("Variables that are not carried over", List.copyOf(variables), remarks);
+    addListComment("Variables that are not carried over", List.copyOf(variables), remarks);
     List<String> others = set.objects().stream()
         .filter(object -> !replaced.contains(object))
-        .map(this::name)
+        .map(this::describeObject)
         .toList();
-    add("Not in here", others, remarks);
+    addListComment("Not in here", others, remarks);
     return remarks;
   }
 
-  private static void add(String heading, List<String> items, List<String> remarks) {
+  private static void addListComment(String heading, List<String> items, List<String> remarks) {
     if (!items.isEmpty()) {
       remarks.add(heading + ": " + String.join(", ", items) + ".");
     }
   }
 
   /** Returns the kind and name, and the namespace or location if they are needed to find it. */
-  private String name(K8sObject object) {
+  private String describeObject(K8sObject object) {
     return object.displayName()
         + (K8sObject.maybeSameNamespace(object.namespace(), namespace)
             ? ""

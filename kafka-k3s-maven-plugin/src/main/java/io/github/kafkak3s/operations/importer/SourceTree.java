@@ -26,7 +26,7 @@ public final class SourceTree {
    *
    * @param directories the manifests of each directory or Kustomize overlay
    */
-  public static List<ForeignCluster> clusters(
+  public static List<ForeignCluster> findClusters(
       List<ManifestSet> directories, OptionCatalogues catalogues) {
     List<ManifestModel> withKafka = directories.stream()
         .map(set -> ManifestModel.of(set, LintContext.NONE, catalogues))
@@ -39,7 +39,7 @@ public final class SourceTree {
     List<ForeignCluster> clusters = new ArrayList<>();
     for (ManifestModel model : withKafka) {
       ManifestSet set = model.set();
-      List<String> remarks = unreadInput(set, directories);
+      List<String> remarks = describeUnreadInput(set, directories);
       Stream.concat(WorkloadClusters.read(model).stream(), StrimziClusters.read(set).stream())
           .map(cluster -> cluster.withClosingRemarks(remarks))
           // Kustomize overlays share the source location of their base, so identify each cluster by
@@ -71,11 +71,12 @@ public final class SourceTree {
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */
-  private static List<String> unreadInput(ManifestSet imported, List<ManifestSet> directories) {
+  private static List<String> describeUnreadInput(
+      ManifestSet imported, List<ManifestSet> directories) {
     Set<Place> read = imported.objects().stream().map(K8sObject::place).collect(Collectors.toSet());
     Set<String> files = new TreeSet<>();
     for (ManifestSet set : directories) {
-      set.written().stream()
+      set.objectsIncludingUnlisted().stream()
           .filter(object -> !read.contains(object.place()))
           .forEach(object -> files.add(object.file()));
       set.otherDocuments().stream()

@@ -62,65 +62,65 @@ final class StrimziClusters {
   }
 
   static boolean hasKafka(ManifestSet set) {
-    return resources(set).findAny().isPresent();
+    return findKafkaResources(set).findAny().isPresent();
   }
 
-  private static Stream<K8sObject> resources(ManifestSet set) {
+  private static Stream<K8sObject> findKafkaResources(ManifestSet set) {
     return set.ofKind("Kafka").stream()
         .filter(kafka -> kafka.group().equals(GROUP))
         .filter(kafka -> kafka.node().at("spec", "kafka") instanceof YamlMap);
   }
 
   static List<ForeignCluster> read(ManifestSet set) {
-    return resources(set)
+    return findKafkaResources(set)
         .map(kafka -> new StrimziClusters(set, kafka).read())
         .filter(cluster -> !cluster.nodes().isEmpty())
         .toList();
   }
 
-  private void remark(String text, List<String> path) {
+  private void addComment(String text, List<String> path) {
     remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(text);
   }
 
   private ForeignCluster read() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("version", version());
+    fields.put("version", resolveKafkaVersion());
     fields.put("metadataVersion", statusOrSpecValue("kafkaMetadataVersion", "metadataVersion"));
     String id = kafka.node().textAt("status", "clusterId");
-    fields.put("clusterId", ClusterIds.problem(id).isEmpty() ? id : "");
-    inventory.replace(kafka);
+    fields.put("clusterId", ClusterIds.findProblem(id).isEmpty() ? id : "");
+    inventory.markReplaced(kafka);
     source.consumeMatching(kafka.node().at("spec"), OPERATORS);
     source.consumeMatching(spec, "authorization/type=simple");
     source.consumeMatching(
         kafka.node(), "metadata/annotations/strimzi\\.io.(kraft|node-pools)=enabled");
-    List<ForeignNode> nodes = nodes();
+    List<ForeignNode> nodes = readNodes();
     YamlNode authorization = spec.at("authorization");
     List<K8sObject> declared = ownedObjects("KafkaUser");
-    StrimziListeners read = new StrimziListeners(source, nodes, this::remark);
-    List<ForeignListener> listeners = SecurityFields.put(
+    StrimziListeners read = new StrimziListeners(source, nodes, this::addComment);
+    List<ForeignListener> listeners = SecurityFields.addSecurityFields(
         read.read(spec),
         authorization != null,
         authorization != null && !declared.isEmpty(),
-        read.oauth(spec),
+        read.readOAuthFields(spec),
         kafka.name(),
         fields,
-        this::remark);
+        this::addComment);
     Map<String, Map<String, Object>> users = Map.of();
     if (fields.get("authentication") instanceof String authentication) {
       users = new StrimziUsers(source).read(authentication, authorization, declared);
-      declared.forEach(inventory::replace);
+      declared.forEach(inventory::markReplaced);
     } else if (!declared.isEmpty()) {
-      remark(
+      addComment(
           "Left out, since no listener had authentication: the users %s."
               .formatted(
                   String.join(", ", declared.stream().map(K8sObject::name).toList())),
           List.of("spec", "users"));
     }
     if (kafka.node().at("spec", "kafkaExporter") != null) {
-      remark("For an exporter write metrics: {}.", SPEC);
+      addComment("For an exporter write metrics: {}.", SPEC);
     }
-    Map<String, Map<String, Object>> topics = topics();
-    inventory.remarks().forEach(text -> remark(text, SourceInventory.END));
+    Map<String, Map<String, Object>> topics = readTopics();
+    inventory.buildClosingComments().forEach(text -> addComment(text, SourceInventory.END));
     return new ForeignCluster(
         kafka.name(),
         kafka.namespace(),
@@ -128,14 +128,14 @@ final class StrimziClusters {
         fields,
         nodes,
         listeners,
-        addresses(),
+        bootstrapAddresses(),
         users,
         topics,
         remarks);
   }
 
   /** Returns the addresses of the bootstrap Service that the operator creates. */
-  private List<String> addresses() {
+  private List<String> bootstrapAddresses() {
     return spec.itemsAt("listeners").stream()
         .filter(listener -> listener.textAt("type").equals("internal"))
         .map(listener -> kafka.name() + "-kafka-bootstrap:" + listener.textAt("port"))
@@ -146,16 +146,16 @@ final class StrimziClusters {
   private String statusOrSpecValue(String ofStatus, String ofSpec) {
     String running = kafka.node().textAt("status", ofStatus);
     return running.isEmpty() || running.equals(spec.textAt(ofSpec))
-        ? source.text(spec, ofSpec)
+        ? source.consumeText(spec, ofSpec)
         : running;
   }
 
-  private String version() {
+  private String resolveKafkaVersion() {
     String version = statusOrSpecValue("kafkaVersion", "version");
     Optional<KafkaRelease> release = KafkaReleases.find(version);
     KafkaRelease nearest = release.orElseGet(() -> KafkaReleases.nearest(version));
     if (release.isEmpty()) {
-      remark(
+      addComment(
           version.isEmpty()
               ? "The manifests leave the release to the operator; this is the newest one."
               : "Kafka " + version + " is not supported; this is the nearest release (KK0005).",
@@ -164,25 +164,25 @@ final class StrimziClusters {
     return nearest.version();
   }
 
-  private List<ForeignNode> nodes() {
-    Map<String, String> options = source.texts(spec, "config");
+  private List<ForeignNode> readNodes() {
+    Map<String, String> options = source.consumeStringMap(spec, "config");
     List<K8sObject> pools = ownedObjects("KafkaNodePool");
     List<ForeignNode> nodes = new ArrayList<>();
     if (pools.isEmpty()) {
-      remark(
+      addComment(
           kafka.node().at("spec", "zookeeper") == null
               ? "The manifests have no KafkaNodePool of this cluster: correct the replicas and the"
                   + " storage."
               : "The manifests run Kafka with ZooKeeper; here the nodes are controllers as well"
                   + " (KK3019).",
           List.of("spec", "nodePools"));
-      add(kafka.name(), spec, index -> index, options, nodes);
+      addPoolNodes(kafka.name(), spec, index -> index, options, nodes);
     }
     for (int i = 0; i < pools.size(); i++) {
       K8sObject pool = pools.get(i);
       if (pool.node().at("spec") instanceof YamlMap fields) {
-        add(pool.name(), fields, ids(pool, i * IDS_PER_POOL), options, nodes);
-        inventory.replace(pool);
+        addPoolNodes(pool.name(), fields, nodeIdMapping(pool, i * IDS_PER_POOL), options, nodes);
+        inventory.markReplaced(pool);
         source.consume(pool.node(), "metadata", "annotations", NEXT_IDS);
       }
     }
@@ -195,47 +195,47 @@ final class StrimziClusters {
    *
    * @param otherwise the first id if the manifests specify none
    */
-  private static IntUnaryOperator ids(K8sObject pool, int otherwise) {
+  private static IntUnaryOperator nodeIdMapping(K8sObject pool, int otherwise) {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
-        .map(id -> Digits.number(id.textAt(), 9))
+        .map(id -> Digits.parseOrMinusOne(id.textAt(), 9))
         .toList();
     String next = pool.annotations().getOrDefault(NEXT_IDS, "");
-    int named = Digits.number(next.replaceAll("^\\W*([0-9]*).*", "$1"), 9);
+    int named = Digits.parseOrMinusOne(next.replaceAll("^\\W*([0-9]*).*", "$1"), 9);
     int first = !running.isEmpty() ? running.get(running.size() - 1) + 1 : Math.max(named, -1);
     int start = first < 0 ? otherwise : first;
     return index -> index < running.size() ? running.get(index) : start + index - running.size();
   }
 
-  private void add(
+  private void addPoolNodes(
       String home,
       YamlNode pool,
       IntUnaryOperator ids,
       Map<String, String> options,
       List<ForeignNode> nodes) {
-    List<String> named = pool.itemsAt("roles").stream().map(source::text).toList();
+    List<String> named = pool.itemsAt("roles").stream().map(source::consumeText).toList();
     Set<Role> roles = new LinkedHashSet<>();
     for (Role role : Role.values()) {
-      if (named.isEmpty() || named.contains(role.word())) {
+      if (named.isEmpty() || named.contains(role.configValue())) {
         roles.add(role);
       }
     }
     YamlNode resources = pool.at("resources") == null ? spec : pool;
-    String heap = source.text(pool, "jvmOptions", "-Xmx");
-    String heapOfAll = source.text(spec, "jvmOptions", "-Xmx");
+    String heap = source.consumeText(pool, "jvmOptions", "-Xmx");
+    String heapOfAll = source.consumeText(spec, "jvmOptions", "-Xmx");
     if (pool.textAt("jvmOptions", "-Xms").equals(heap)) {
       source.consume(pool, "jvmOptions", "-Xms");
     }
     Shape shape = new Shape(
         roles,
-        disk(pool, pool == spec ? "" : "kafka-log<id>"),
+        readDisk(pool, pool == spec ? "" : "kafka-log<id>"),
         Map.of(
-            "requests", source.texts(resources, "resources", "requests"),
-            "limits", source.texts(resources, "resources", "limits")),
-        MemoryFields.heap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
+            "requests", source.consumeStringMap(resources, "resources", "requests"),
+            "limits", source.consumeStringMap(resources, "resources", "limits")),
+        MemoryFields.parseMaxHeap("-Xmx" + (heap.isEmpty() ? heapOfAll : heap)),
         "",
         PodFields.of(pool.at("template", "pod")));
     shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));
-    int replicas = Digits.number(source.text(pool, "replicas"), 4);
+    int replicas = Digits.parseOrMinusOne(source.consumeText(pool, "replicas"), 4);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
       nodes.add(new ForeignNode(home, ids.applyAsInt(i), shape, options, Set.of()));
     }
@@ -246,11 +246,11 @@ final class StrimziClusters {
    *
    * @param logDir the directory that Strimzi creates on each volume; empty for a ZooKeeper cluster
    */
-  private Disk disk(YamlNode pool, String logDir) {
+  private Disk readDisk(YamlNode pool, String logDir) {
     YamlNode storage = pool.at("storage");
     List<YamlNode> volumes = storage == null
         ? List.of()
-        : source.text(storage, "type").equals("jbod")
+        : source.consumeText(storage, "type").equals("jbod")
             ? storage.itemsAt("volumes")
             : List.of(storage);
     for (int i = 0; i < volumes.size(); i++) {
@@ -265,38 +265,38 @@ final class StrimziClusters {
       return Disk.notReusable("The records were not on a PersistentVolume (KK6008)");
     }
     return Disk.of(
-        volumes.stream().map(volume -> source.text(volume, "size")).toList(),
+        volumes.stream().map(volume -> source.consumeText(volume, "size")).toList(),
         volumes.stream().map(volume -> volume.textAt("class")).toList(),
         logDir,
         IMAGE_USER);
   }
 
-  private Map<String, Map<String, Object>> topics() {
+  private Map<String, Map<String, Object>> readTopics() {
     Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
     for (K8sObject object : ownedObjects("KafkaTopic")) {
       Map<String, Object> topic = new LinkedHashMap<>();
-      copy(object.node(), "partitions", "partitions", topic);
-      copy(object.node(), "replicas", "replicationFactor", topic);
+      copyTopicField(object.node(), "partitions", "partitions", topic);
+      copyTopicField(object.node(), "replicas", "replicationFactor", topic);
       Map<String, Object> config = new LinkedHashMap<>();
       source
-          .texts(object.node(), "spec", "config")
-          .forEach((name, value) -> config.put(name, KafkaYamlComposer.typed(value)));
+          .consumeStringMap(object.node(), "spec", "config")
+          .forEach((name, value) -> config.put(name, KafkaYamlComposer.parseScalar(value)));
       if (!config.isEmpty()) {
         topic.put("config", config);
       }
-      String written = source.text(object.node(), "spec", "topicName");
+      String written = source.consumeText(object.node(), "spec", "topicName");
       String name = written.isEmpty() ? object.name() : written;
       if (topics.putIfAbsent(name, topic) == null) {
-        inventory.replace(object);
+        inventory.markReplaced(object);
       }
     }
     return topics;
   }
 
-  private void copy(YamlNode topic, String from, String to, Map<String, Object> fields) {
-    String value = source.text(topic, "spec", from);
+  private void copyTopicField(YamlNode topic, String from, String to, Map<String, Object> fields) {
+    String value = source.consumeText(topic, "spec", from);
     if (!value.isEmpty()) {
-      fields.put(to, KafkaYamlComposer.typed(value));
+      fields.put(to, KafkaYamlComposer.parseScalar(value));
     }
   }
 

@@ -39,26 +39,28 @@ final class StrimziListeners {
   List<ForeignListener> read(YamlNode kafka) {
     List<ForeignListener> listeners = new ArrayList<>();
     for (YamlNode listener : kafka.itemsAt("listeners")) {
-      String name = source.text(listener, "name");
-      String type = source.text(listener, "type");
-      int port = Digits.number(source.text(listener, "port"), 5);
+      String name = source.consumeText(listener, "name");
+      String type = source.consumeText(listener, "type");
+      int port = Digits.parseOrMinusOne(source.consumeText(listener, "port"), 5);
       String login = listener.textAt("authentication", "type");
       toAuthentication(login).ifPresent(same -> source.consume(listener, "authentication", "type"));
       boolean isSasl = !login.isEmpty() && !login.equals("tls");
-      boolean isEncrypted = source.text(listener, "tls").equals("true") || login.equals("tls");
+      boolean isEncrypted =
+          source.consumeText(listener, "tls").equals("true") || login.equals("tls");
       SecurityProtocol protocol = SecurityProtocol.of(isEncrypted, isSasl);
       boolean isInside = INTERNAL_TYPES.contains(type);
-      String addresses = isInside ? "" : addresses(listener);
-      Map<String, Object> expose = isInside ? Map.of() : expose(listener, type, addresses);
+      String addresses = isInside ? "" : describeAddresses(listener);
+      Map<String, Object> expose =
+          isInside ? Map.of() : readExposeFields(listener, type, addresses);
       markAddresses(listener, expose);
       if (port > 0) {
         listeners.add(new ForeignListener(
             name,
             port,
             protocol,
-            mechanisms(login),
+            saslMechanismsFor(login),
             login.equals("tls"),
-            expose.isEmpty() ? "" : certificate(listener),
+            expose.isEmpty() ? "" : readCertificateSecretName(listener),
             expose,
             isInside || !expose.isEmpty() ? "" : name + ", " + type + addresses));
       }
@@ -70,7 +72,7 @@ final class StrimziListeners {
    * Returns the Secret with a listener's own certificate, if it uses the standard keys
    * {@code tls.crt} and {@code tls.key}.
    */
-  private String certificate(YamlNode listener) {
+  private String readCertificateSecretName(YamlNode listener) {
     YamlNode own = listener.at("configuration", "brokerCertChainAndKey");
     if (own == null
         || !own.textAt("certificate").equals("tls.crt")
@@ -81,7 +83,7 @@ final class StrimziListeners {
     return own.textAt("secretName");
   }
 
-  private static List<String> mechanisms(String login) {
+  private static List<String> saslMechanismsFor(String login) {
     return switch (login) {
       case "scram-sha-512" -> List.of("SCRAM-SHA-512");
       case "oauth" -> List.of("OAUTHBEARER");
@@ -90,7 +92,7 @@ final class StrimziListeners {
   }
 
   /** Returns the {@code oauth} field for the first listener that uses OAuth. */
-  Map<String, Object> oauth(YamlNode kafka) {
+  Map<String, Object> readOAuthFields(YamlNode kafka) {
     for (YamlNode listener : kafka.itemsAt("listeners")) {
       YamlNode authentication = listener.at("authentication");
       if (authentication != null && authentication.textAt("type").equals("oauth")) {
@@ -126,11 +128,11 @@ final class StrimziListeners {
     };
   }
 
-  private Map<String, Object> expose(YamlNode listener, String type, String addresses) {
+  private Map<String, Object> readExposeFields(YamlNode listener, String type, String addresses) {
     YamlNode bootstrap = listener.at("configuration", "bootstrap");
-    Map<Integer, Address> brokers = brokers(listener, type);
+    Map<Integer, Address> brokers = readBrokerAddresses(listener, type);
     if (type.equals("ingress")) {
-      String host = source.text(bootstrap, "host");
+      String host = source.consumeText(bootstrap, "host");
       if (host.isEmpty()) {
         return Map.of();
       }
@@ -149,14 +151,14 @@ final class StrimziListeners {
   }
 
   /** Returns the brokers' external addresses, keyed by node id. */
-  private static Map<Integer, Address> brokers(YamlNode listener, String type) {
+  private static Map<Integer, Address> readBrokerAddresses(YamlNode listener, String type) {
     Map<Integer, Address> brokers = new TreeMap<>();
     for (YamlNode broker : listener.itemsAt("configuration", "brokers")) {
       String advertised = broker.textAt("advertisedPort");
       String own = type.equals("nodeport") ? broker.textAt("nodePort") : listener.textAt("port");
-      int port = Digits.number(advertised.isEmpty() ? own : advertised, 5);
+      int port = Digits.parseOrMinusOne(advertised.isEmpty() ? own : advertised, 5);
       String host = broker.textAt("advertisedHost");
-      int id = Digits.number(broker.textAt("broker"), 9);
+      int id = Digits.parseOrMinusOne(broker.textAt("broker"), 9);
       if (id >= 0 && port > 0 && !host.isEmpty()) {
         brokers.put(id, new Address(host, port));
       }
@@ -179,7 +181,7 @@ final class StrimziListeners {
    */
   private void markAddresses(YamlNode listener, Map<String, Object> expose) {
     for (YamlNode endpoint : endpoints(listener)) {
-      int id = Digits.number(endpoint.textAt("broker"), 9);
+      int id = Digits.parseOrMinusOne(endpoint.textAt("broker"), 9);
       boolean keepsNodePort =
           expose.isEmpty() || ExposeFields.keepsNodePort(expose, id, endpoint.textAt("nodePort"));
       boolean keepsHost =
@@ -194,7 +196,7 @@ final class StrimziListeners {
   /**
    * Returns the listener's configured hosts and ports in parentheses, for appending to a comment.
    */
-  private static String addresses(YamlNode listener) {
+  private static String describeAddresses(YamlNode listener) {
     Set<String> named = new LinkedHashSet<>();
     for (YamlNode place : endpoints(listener)) {
       String address = ADDRESS.stream()

@@ -41,14 +41,14 @@ final class StrimziUsers {
         fields.put("superUser", true);
       } else {
         source.consumeMatching(user.node(), "spec/authorization/type=simple");
-        user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> add(acl, fields));
+        user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> addAcl(acl, fields));
         UserAcls.limitGroups(fields);
       }
       Map<String, Object> quotas = new LinkedHashMap<>();
       source
-          .texts(user.node(), "spec", "quotas")
+          .consumeStringMap(user.node(), "spec", "quotas")
           .forEach((name, value) ->
-              quotas.put(UserAcls.splitCamelCase(name, "_"), KafkaYamlComposer.typed(value)));
+              quotas.put(UserAcls.splitCamelCase(name, "_"), KafkaYamlComposer.parseScalar(value)));
       if (!quotas.isEmpty()) {
         fields.put("quotas", quotas);
       }
@@ -56,7 +56,7 @@ final class StrimziUsers {
     }
     if (authorization != null) {
       for (YamlNode superUser : authorization.itemsAt("superUsers")) {
-        String name = UserAcls.user(superUser.textAt());
+        String name = UserAcls.userNameOf(superUser.textAt());
         if (NAME.matcher(name).matches()) {
           source.consume(superUser);
           all.computeIfAbsent(name, each -> new LinkedHashMap<>()).put("superUser", true);
@@ -66,20 +66,20 @@ final class StrimziUsers {
     return all;
   }
 
-  private void add(YamlNode acl, Map<String, Object> fields) {
-    String resource = UserAcls.splitCamelCase(source.text(acl, "resource", "type"), "-");
-    String name = source.text(acl, "resource", "name");
+  private void addAcl(YamlNode acl, Map<String, Object> fields) {
+    String resource = UserAcls.splitCamelCase(source.consumeText(acl, "resource", "type"), "-");
+    String name = source.consumeText(acl, "resource", "name");
     String pattern =
-        source.text(acl, "resource", "patternType").equals("prefix") ? name + "*" : name;
+        source.consumeText(acl, "resource", "patternType").equals("prefix") ? name + "*" : name;
     List<String> operations = new ArrayList<>();
     acl.itemsAt("operations")
-        .forEach(each -> operations.add(UserAcls.splitCamelCase(source.text(each), "-")));
+        .forEach(each -> operations.add(UserAcls.splitCamelCase(source.consumeText(each), "-")));
     // Strimzi before 0.32 supports only this singular field.
-    String single = source.text(acl, "operation");
+    String single = source.consumeText(acl, "operation");
     if (!single.isEmpty()) {
       operations.add(UserAcls.splitCamelCase(single, "-"));
     }
-    boolean isDenied = source.text(acl, "type").equals("deny");
-    UserAcls.add(resource, pattern, operations, isDenied, source.text(acl, "host"), fields);
+    boolean isDenied = source.consumeText(acl, "type").equals("deny");
+    UserAcls.add(resource, pattern, operations, isDenied, source.consumeText(acl, "host"), fields);
   }
 }

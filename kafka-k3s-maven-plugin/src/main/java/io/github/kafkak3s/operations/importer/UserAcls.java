@@ -18,7 +18,7 @@ final class UserAcls {
    * Returns the user name of a Kafka principal. Strips {@code CN=} if the subject has only a common
    * name. Longer subjects are unchanged, because no kafka.yaml user has such a subject.
    */
-  static String user(String principal) {
+  static String userNameOf(String principal) {
     return principal.strip().replaceFirst("^User:", "").replaceFirst("^CN=(?=[^,+=]+$)", "");
   }
 
@@ -42,11 +42,12 @@ final class UserAcls {
         // In Kafka, read and write both imply describe.
         operations.remove("describe");
       }
-      if (hasField("read", resource) && operations.remove("read")) {
-        items(fields, resource.equals("topic") ? "reads" : "groups").add(pattern);
+      if (hasShorthandField("read", resource) && operations.remove("read")) {
+        getOrCreateList(fields, resource.equals("topic") ? "reads" : "groups").add(pattern);
       }
-      if (hasField("write", resource) && operations.remove("write")) {
-        items(fields, resource.equals("topic") ? "writes" : "transactions").add(pattern);
+      if (hasShorthandField("write", resource) && operations.remove("write")) {
+        getOrCreateList(fields, resource.equals("topic") ? "writes" : "transactions")
+            .add(pattern);
       }
     }
     if (!operations.isEmpty()) {
@@ -62,12 +63,12 @@ final class UserAcls {
       if (!isForAnyHost) {
         rule.put("host", host);
       }
-      items(fields, "acls").add(rule);
+      getOrCreateList(fields, "acls").add(rule);
     }
   }
 
   /** Returns whether kafka.yaml has a shorthand field for an operation on a resource type. */
-  private static boolean hasField(String operation, String resource) {
+  private static boolean hasShorthandField(String operation, String resource) {
     return resource.equals("topic")
         || resource.equals(operation.equals("read") ? "group" : "transactional-id");
   }
@@ -78,12 +79,12 @@ final class UserAcls {
    */
   static void limitGroups(Map<String, Object> fields) {
     if (fields.containsKey("reads")) {
-      items(fields, "groups");
+      getOrCreateList(fields, "groups");
     }
   }
 
   @SuppressWarnings("unchecked")
-  private static List<Object> items(Map<String, Object> fields, String name) {
+  private static List<Object> getOrCreateList(Map<String, Object> fields, String name) {
     return (List<Object>) fields.computeIfAbsent(name, each -> new ArrayList<>());
   }
 

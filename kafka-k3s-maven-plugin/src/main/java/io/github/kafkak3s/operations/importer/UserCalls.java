@@ -30,27 +30,30 @@ final class UserCalls {
     UserCalls calls = new UserCalls();
     for (Workload workload : bundle.workloads()) {
       if (K8sObject.maybeSameNamespace(workload.object().namespace(), cluster.namespace())) {
-        ContainerScript.calls(bundle.set(), workload, "kafka-configs", "SCRAM-SHA-")
-            .forEach(command -> values(command, "--entity-name").forEach(calls::user));
-        ContainerScript.calls(bundle.set(), workload, "kafka-acls", "--add").forEach(calls::acl);
+        ContainerScript.findCommandsContaining(
+                bundle.set(), workload, "kafka-configs", "SCRAM-SHA-")
+            .forEach(command ->
+                parseOptionValues(command, "--entity-name").forEach(calls::getOrCreateUser));
+        ContainerScript.findCommandsContaining(bundle.set(), workload, "kafka-acls", "--add")
+            .forEach(calls::addAclsFromCommand);
       }
     }
     calls.users.values().forEach(UserAcls::limitGroups);
     return calls.users;
   }
 
-  private Map<String, Object> user(String name) {
+  private Map<String, Object> getOrCreateUser(String name) {
     return users.computeIfAbsent(name, each -> new LinkedHashMap<>());
   }
 
-  private void acl(Command command) {
+  private void addAclsFromCommand(Command command) {
     for (String type : List.of("allow", "deny")) {
-      for (String principal : values(command, "--" + type + "-principal")) {
-        Map<String, Object> fields = user(UserAcls.user(principal));
-        List<String> hosts = values(command, "--" + type + "-host");
+      for (String principal : parseOptionValues(command, "--" + type + "-principal")) {
+        Map<String, Object> fields = getOrCreateUser(UserAcls.userNameOf(principal));
+        List<String> hosts = parseOptionValues(command, "--" + type + "-host");
         for (String host : hosts.isEmpty() ? List.of("") : hosts) {
           for (String resource : RESOURCES) {
-            for (String name : names(command, resource)) {
+            for (String name : parseResourceNames(command, resource)) {
               add(command, resource, name, type.equals("deny"), host, fields);
             }
           }
@@ -59,12 +62,12 @@ final class UserCalls {
     }
   }
 
-  private static List<String> names(Command command, String resource) {
+  private static List<String> parseResourceNames(Command command, String resource) {
     if (resource.equals(CLUSTER)) {
       return command.text().contains(CLUSTER) ? List.of("") : List.of();
     }
-    boolean isPrefix = values(command, "--resource-pattern-type").contains("prefixed");
-    return values(command, resource).stream()
+    boolean isPrefix = parseOptionValues(command, "--resource-pattern-type").contains("prefixed");
+    return parseOptionValues(command, resource).stream()
         .map(name -> isPrefix ? name + "*" : name)
         .toList();
   }
@@ -85,7 +88,7 @@ final class UserCalls {
       UserAcls.add(
           resource.substring(2),
           isKnown ? name : "*",
-          operations(command, resource),
+          parseOperations(command, resource),
           isDenied,
           isKnown ? host : "",
           fields);
@@ -96,9 +99,9 @@ final class UserCalls {
    * Returns the operations on a resource, expanding the {@code --producer} and {@code --consumer}
    * shortcuts.
    */
-  private static List<String> operations(Command command, String resource) {
+  private static List<String> parseOperations(Command command, String resource) {
     List<String> operations = new ArrayList<>();
-    values(command, "--operation")
+    parseOptionValues(command, "--operation")
         .forEach(name -> operations.add(UserAcls.splitCamelCase(name, "-")));
     String shown = command.text() + " ";
     boolean isProducer = shown.contains("--producer ");
@@ -122,7 +125,7 @@ final class UserCalls {
   /**
    * Returns the values of an option that is written {@code --name value} or {@code --name=value}.
    */
-  private static List<String> values(Command command, String option) {
+  private static List<String> parseOptionValues(Command command, String option) {
     List<String> values = new ArrayList<>();
     List<ShellText> words = command.arguments();
     for (int i = 0; i < words.size(); i++) {

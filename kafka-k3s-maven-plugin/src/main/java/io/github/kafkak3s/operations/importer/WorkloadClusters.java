@@ -53,59 +53,61 @@ final class WorkloadClusters {
     KafkaNode first = cluster.nodes().get(0);
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("version", cluster.release().version());
-    clusterId(first, fields);
-    image(first, fields);
+    importClusterId(first, fields);
+    importImage(first, fields);
     boolean hasAuthorizer =
         cluster.brokers().stream().anyMatch(broker -> new Authorizer(broker.declared()).isSet());
     boolean isOpen =
         cluster.brokers().stream().allMatch(broker -> new Authorizer(broker.declared()).isOpen());
-    WorkloadListeners source = new WorkloadListeners(bundle, cluster, this::remark);
-    List<ForeignListener> listeners = SecurityFields.put(
+    WorkloadListeners source = new WorkloadListeners(bundle, cluster, this::addComment);
+    List<ForeignListener> listeners = SecurityFields.addSecurityFields(
         source.read(),
         hasAuthorizer && !isOpen,
         false,
-        source.oauth(),
+        source.readOAuthConfig(),
         name(),
         fields,
-        this::remark);
+        this::addComment);
     boolean hasUnknownListeners = cluster.nodes().stream()
         .map(KafkaNode::declared)
         .anyMatch(
-            options -> !options.complete() && options.explicit("listeners").isEmpty());
+            options -> !options.complete() && options.findExplicit("listeners").isEmpty());
     if (hasUnknownListeners && !fields.containsKey("authentication")) {
-      remark(
+      addComment(
           "It is unknown how clients authenticated: here every client may do everything. To prevent"
               + " it, write tls, authentication and users.",
           List.of("spec", "authentication"));
     }
     Map<String, Map<String, Object>> users =
-        fields.containsKey("authentication") ? users(hasAuthorizer, listeners) : Map.of();
-    List<ForeignNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::remark).read();
-    missing.remarks().forEach(text -> remark(text, CONFIG));
-    unknowns();
-    Map<String, Map<String, Object>> topics = CreatedTopics.read(bundle, cluster, this::remark);
-    policies();
+        fields.containsKey("authentication") ? readUsers(hasAuthorizer, listeners) : Map.of();
+    List<ForeignNode> nodes = new WorkloadNodes(bundle, cluster, missing, this::addComment).read();
+    missing.buildComments().forEach(text -> addComment(text, CONFIG));
+    addCommentsForUnresolvedConstructs();
+    Map<String, Map<String, Object>> topics = CreatedTopics.read(bundle, cluster, this::addComment);
+    addCommentsForNetworkPolicies();
     ForeignCluster imported = new ForeignCluster(
         name(),
         namespace(),
-        place(first.workload().object()),
+        sourceLocationOf(first.workload().object()),
         fields,
         nodes,
         listeners,
-        source.addresses(),
+        source.serviceAddresses(),
         users,
         topics,
         remarks);
-    return imported.withClosingRemarks(ReplacedWorkloads.remarks(bundle, cluster, imported));
+    return imported.withClosingRemarks(
+        ReplacedWorkloads.buildClosingComments(bundle, cluster, imported));
   }
 
   private String namespace() {
     if (!cluster.namespace().isEmpty()) {
       return cluster.namespace();
     }
-    Optional<String> written = new UnsetNamespace(bundle.set().texts().values()).written();
+    Optional<String> written =
+        new UnsetNamespace(bundle.set().texts().values()).namespaceInHostNames();
     if (written.isPresent()) {
-      remark(
+      addComment(
           "The manifests name no namespace, but their host names contain this one.",
           List.of("metadata"));
     }
@@ -116,14 +118,14 @@ final class WorkloadClusters {
    * Returns a cluster's source location. For a Kustomize overlay, returns the overlay instead of
    * its base.
    */
-  private String place(K8sObject object) {
+  private String sourceLocationOf(K8sObject object) {
     String directory = bundle.set().directory();
     return directory.isEmpty() || object.file().startsWith(directory + "/")
         ? object.place().toString()
         : directory;
   }
 
-  private void remark(String text, List<String> path) {
+  private void addComment(String text, List<String> path) {
     List<String> texts = remarks.computeIfAbsent(path, about -> new ArrayList<>());
     if (!texts.contains(text)) {
       texts.add(text);
@@ -148,7 +150,7 @@ final class WorkloadClusters {
     return trimmed.isEmpty() ? "kafka" : trimmed;
   }
 
-  private void clusterId(KafkaNode node, Map<String, Object> fields) {
+  private void importClusterId(KafkaNode node, Map<String, Object> fields) {
     Optional<String> id = node.format()
         .clusterId()
         // An unknown image that sets KAFKA_KRAFT_CLUSTER_ID is most likely a copy of Bitnami's
@@ -156,13 +158,13 @@ final class WorkloadClusters {
         .or(() -> node.environment()
             .text("KAFKA_KRAFT_CLUSTER_ID")
             .filter(text -> !node.image().isKnown()));
-    Optional<String> problem = id.flatMap(ClusterIds::problem);
+    Optional<String> problem = id.flatMap(ClusterIds::findProblem);
     if (id.isPresent()) {
-      ClusterIds.otherForm(id.get())
+      ClusterIds.canonicalFormIfDifferent(id.get())
           .or(() -> problem.isEmpty() ? id : Optional.empty())
           .ifPresentOrElse(
               usable -> fields.put("clusterId", usable),
-              () -> remark(
+              () -> addComment(
                   "The cluster gets a new id: %s %s (KK2111)."
                       .formatted(id.get(), problem.orElse("")),
                   VERSION));
@@ -173,11 +175,13 @@ final class WorkloadClusters {
    * Keeps the source image if it is a supported image with a known Kafka release. Otherwise adds a
    * comment.
    */
-  private void image(KafkaNode node, Map<String, Object> fields) {
+  private void importImage(KafkaNode node, Map<String, Object> fields) {
     ImageRef image = node.container().image();
-    Optional<KafkaImage> contract = KafkaImage.ofCluster(image.repository());
+    Optional<KafkaImage> contract = KafkaImage.findIfSupported(image.repository());
     if (contract.isEmpty() || !node.isReleaseKnown()) {
-      remark("Instead of the image " + image.text() + ": " + reason(node, contract), VERSION);
+      addComment(
+          "Instead of the image " + image.text() + ": " + explainImageReplacement(node, contract),
+          VERSION);
       return;
     }
     boolean isDefault = contract.get() == KafkaImage.APACHE
@@ -198,13 +202,13 @@ final class WorkloadClusters {
     fields.put("image", fieldsOfImage);
   }
 
-  private String reason(KafkaNode node, Optional<KafkaImage> contract) {
+  private String explainImageReplacement(KafkaNode node, Optional<KafkaImage> contract) {
     String release = cluster.release().version();
     String otherRelease = node.isReleaseKnown()
         ? ""
         : " Its tag names no supported release, so " + release
             + " may differ from the old one (KK0005).";
-    if (node.container().image().kafka() == KafkaImage.BITNAMI) {
+    if (node.container().image().kafkaImageFamily() == KafkaImage.BITNAMI) {
       return "it gets no more updates (KK4013)." + otherRelease;
     }
     if (contract.isEmpty()) {
@@ -219,7 +223,7 @@ final class WorkloadClusters {
    * Returns the users whose names are known. If the cluster has no authorizer, all become super
    * users.
    */
-  private Map<String, Map<String, Object>> users(
+  private Map<String, Map<String, Object>> readUsers(
       boolean hasAuthorizer, List<ForeignListener> listeners) {
     Set<String> ofClients =
         listeners.stream().map(ForeignListener::name).collect(Collectors.toSet());
@@ -231,12 +235,12 @@ final class WorkloadClusters {
       names.addAll(DeclaredUsers.of(node, ofClients));
       new Authorizer(node.declared())
           .superUsers()
-          .ifPresent(users -> users.forEach(user -> superUsers.add(UserAcls.user(user))));
+          .ifPresent(users -> users.forEach(user -> superUsers.add(UserAcls.userNameOf(user))));
     }
     superUsers.removeAll(List.of("", "ANONYMOUS"));
     names.addAll(superUsers);
     if (names.removeIf(name -> name.indexOf(DeclaredUsers.UNKNOWN) >= 0)) {
-      remark("Not all users are here: only the running pod knows their names.", USERS);
+      addComment("Not all users are here: only the running pod knows their names.", USERS);
     }
     Map<String, Map<String, Object>> users = new LinkedHashMap<>();
     for (String name : names) {
@@ -250,13 +254,13 @@ final class WorkloadClusters {
         .flatMap(node -> node.listeners().stream().flatMap(each -> node.mechanisms(each).stream()))
         .anyMatch(mechanisms -> mechanisms.stream().anyMatch(each -> each.startsWith("SCRAM")));
     if (isScram) {
-      remark(
+      addComment(
           "The old cluster may have more users. List them with kafka-configs.sh --describe"
               + " --entity-type users, and write them here.",
           USERS);
     }
     if (hasAuthorizer) {
-      remark(
+      addComment(
           "The old cluster may have more ACLs. List them with kafka-acls.sh --list, and write them"
               + " here.",
           USERS);
@@ -264,12 +268,12 @@ final class WorkloadClusters {
     return users;
   }
 
-  private void policies() {
+  private void addCommentsForNetworkPolicies() {
     for (NetworkPolicy policy : bundle.policiesOf(cluster.workloads().get(0))) {
       boolean isForSome = policy.object().node().itemsAt("spec", "ingress").stream()
           .anyMatch(rule -> !rule.itemsAt("from").isEmpty());
       if (isForSome) {
-        remark(
+        addComment(
             policy.object().displayName()
                 + " is not carried over: clients of every namespace can connect. Restrict them"
                 + " with networkPolicy.clients.",
@@ -282,7 +286,7 @@ final class WorkloadClusters {
    * Adds a comment for each manifest construct that could not be evaluated and may contain Kafka
    * settings, unless another comment already mentions the construct.
    */
-  private void unknowns() {
+  private void addCommentsForUnresolvedConstructs() {
     if (cluster.nodes().stream().allMatch(node -> node.declared().complete())) {
       return;
     }
@@ -294,7 +298,7 @@ final class WorkloadClusters {
     bundle.unknowns().stream()
         .filter(unknown -> !covered.contains(unknown.place()))
         .filter(unknown -> !bundle.set().kustomized().unresolved().contains(unknown))
-        .forEach(unknown -> remark(describe(unknown), SPEC));
+        .forEach(unknown -> addComment(describe(unknown), SPEC));
   }
 
   /** Returns the comment for a construct that could not be evaluated. */

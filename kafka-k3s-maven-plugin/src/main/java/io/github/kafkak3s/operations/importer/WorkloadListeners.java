@@ -37,7 +37,7 @@ final class WorkloadListeners {
     KafkaNode broker =
         cluster.brokers().stream().findFirst().orElse(cluster.nodes().get(0));
     Map<String, ExternalAccess> outside = new LinkedHashMap<>();
-    ExternalAccess.to(bundle, Route.all(bundle), broker).stream()
+    ExternalAccess.findPathsTo(bundle, Route.findAll(bundle), broker).stream()
         .filter(access -> access.port() > 0 || access.type() == ExternalAccess.Type.ROUTE)
         .filter(access -> !isForQuorum(broker, access.listener()))
         .forEach(access -> outside.putIfAbsent(access.listener().name(), access));
@@ -58,12 +58,12 @@ final class WorkloadListeners {
       inside = reachable;
     }
     List<NodeListener> clients = inside.stream()
-        .filter(
-            listener -> !broker.isBetweenBrokers(listener) || hasClientService(broker, listener))
+        .filter(listener ->
+            !broker.isInterBrokerListener(listener) || hasClientService(broker, listener))
         .toList();
     List<ForeignListener> listeners = new ArrayList<>();
     for (NodeListener listener : clients.isEmpty() ? inside.isEmpty() ? all : inside : clients) {
-      listeners.add(listener(broker, listener, Map.of(), ""));
+      listeners.add(toForeignListener(broker, listener, Map.of(), ""));
     }
     for (ExternalAccess access : outside.values()) {
       Map<String, Object> expose = ExposeFields.read(access, cluster.brokers());
@@ -73,7 +73,8 @@ final class WorkloadListeners {
             access.listener().protocol().map(SecurityProtocol::isEncrypted).orElse(true);
         remarks.accept(ExposeFields.unexposedListenerRemark(name, isEncrypted), LISTENERS);
       } else {
-        listeners.add(listener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
+        listeners.add(
+            toForeignListener(broker, access.listener(), expose, expose.isEmpty() ? name : ""));
       }
     }
     return listeners;
@@ -83,7 +84,7 @@ final class WorkloadListeners {
    * Returns the Service addresses of the brokers as {@code name:port}, excluding the ports of the
    * controller listener.
    */
-  List<String> addresses() {
+  List<String> serviceAddresses() {
     return cluster.nodes().stream()
         .filter(node -> !node.isOnlyController())
         .flatMap(node -> bundle.servicesOf(node.workload()).stream()
@@ -108,7 +109,7 @@ final class WorkloadListeners {
     boolean mayBeController = node.isController() || node.roles().isEmpty();
     return mayBeController
         && Stream.of("controller.quorum.voters", "controller.quorum.bootstrap.servers")
-            .flatMap(name -> node.declared().explicit(name).stream())
+            .flatMap(name -> node.declared().findExplicit(name).stream())
             .flatMap(option -> CommaList.split(option.text().raw()).stream())
             .anyMatch(address -> address.endsWith(":" + listener.bind().port()));
   }
@@ -124,7 +125,7 @@ final class WorkloadListeners {
         .anyMatch(port -> port == listener.bind().port());
   }
 
-  private ForeignListener listener(
+  private ForeignListener toForeignListener(
       KafkaNode broker, NodeListener listener, Map<String, Object> expose, String openAccess) {
     return new ForeignListener(
         listener.name(),
@@ -138,16 +139,16 @@ final class WorkloadListeners {
   }
 
   /** Returns the {@code oauth} field, based on the settings of Kafka's built-in token validator. */
-  Map<String, Object> oauth() {
+  Map<String, Object> readOAuthConfig() {
     for (KafkaNode broker : cluster.brokers()) {
       for (NodeListener listener : broker.listeners()) {
         if (listener.isSasl()
             && broker.mechanisms(listener).orElse(List.of()).contains("OAUTHBEARER")) {
           return OAuthFields.of(
-              oauth(broker, listener, "expected.issuer"),
-              oauth(broker, listener, "expected.audience"),
-              oauth(broker, listener, "jwks.endpoint.url"),
-              oauth(broker, listener, "sub.claim.name"),
+              readOAuthConfig(broker, listener, "expected.issuer"),
+              readOAuthConfig(broker, listener, "expected.audience"),
+              readOAuthConfig(broker, listener, "jwks.endpoint.url"),
+              readOAuthConfig(broker, listener, "sub.claim.name"),
               remarks);
         }
       }
@@ -155,7 +156,7 @@ final class WorkloadListeners {
     return Map.of();
   }
 
-  private static String oauth(KafkaNode broker, NodeListener listener, String option) {
+  private static String readOAuthConfig(KafkaNode broker, NodeListener listener, String option) {
     return broker
         .declared()
         .ofListener(listener.name(), "sasl.oauthbearer." + option)

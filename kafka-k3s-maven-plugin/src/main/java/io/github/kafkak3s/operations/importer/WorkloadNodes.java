@@ -64,7 +64,7 @@ final class WorkloadNodes {
   }
 
   List<ForeignNode> read() {
-    Map<String, Integer> ids = ids();
+    Map<String, Integer> ids = resolveNodeIds();
     boolean hasControllers =
         !cluster.controllers().isEmpty() && !cluster.brokers().isEmpty();
     if (cluster.nodes().get(0).isZooKeeper()) {
@@ -79,16 +79,17 @@ final class WorkloadNodes {
           ? node.roles()
           : new LinkedHashSet<>(List.of(Role.BROKER, Role.CONTROLLER));
       Set<String> replacedOptions = new HashSet<>();
-      Map<String, String> options = options(node, replacedOptions);
+      Map<String, String> options = readKafkaSettings(node, replacedOptions);
       nodes.add(new ForeignNode(
           node.workload().object().name(),
-          ids.get(key(node)),
+          ids.get(nodeKey(node)),
           new Shape(
               roles,
-              disk(node),
-              resources(node),
-              MemoryFields.heap(node.environment().text(MemoryFields.VARIABLE).orElse("")),
-              node.declared().explicit(RACK).flatMap(NodeOption::value).orElse(""),
+              readDisk(node),
+              readResources(node),
+              MemoryFields.parseMaxHeap(
+                  node.environment().text(MemoryFields.VARIABLE).orElse("")),
+              node.declared().findExplicit(RACK).flatMap(NodeOption::value).orElse(""),
               PodFields.of(node.workload().podSpec())),
           options,
           replacedOptions));
@@ -96,21 +97,21 @@ final class WorkloadNodes {
     return nodes;
   }
 
-  private static String key(KafkaNode node) {
+  private static String nodeKey(KafkaNode node) {
     return node.workload().object().name() + " " + node.index();
   }
 
   /**
    * Returns the node ids. If they are missing or duplicated, uses the ids from the quorum voters.
    */
-  private Map<String, Integer> ids() {
+  private Map<String, Integer> resolveNodeIds() {
     Map<String, Integer> ids = new TreeMap<>();
     Map<String, Integer> expected = new TreeMap<>();
     int next = 0;
     for (KafkaNode node : cluster.nodes()) {
-      node.nodeId().ifPresent(id -> ids.put(key(node), id));
-      expected.put(key(node), voter(node).orElse(next));
-      next = expected.get(key(node)) + 1;
+      node.nodeId().ifPresent(id -> ids.put(nodeKey(node), id));
+      expected.put(nodeKey(node), findVoterId(node).orElse(next));
+      next = expected.get(nodeKey(node)) + 1;
     }
     if (new HashSet<>(ids.values()).size() == cluster.nodes().size()) {
       return ids;
@@ -123,7 +124,7 @@ final class WorkloadNodes {
     return expected;
   }
 
-  private Optional<Integer> voter(KafkaNode node) {
+  private Optional<Integer> findVoterId(KafkaNode node) {
     return cluster
         .voters()
         .flatMap(voters -> voters.voters().stream()
@@ -132,7 +133,7 @@ final class WorkloadNodes {
             .findFirst());
   }
 
-  private Disk disk(KafkaNode node) {
+  private Disk readDisk(KafkaNode node) {
     List<LogDirectory> all = node.logDirectories();
     List<LogDirectory> ofRecords = all.stream()
         .filter(directory -> !directory.option().name().equals("metadata.log.dir"))
@@ -158,13 +159,15 @@ final class WorkloadNodes {
         directory.volume().ifPresent(volume -> volumes.putIfAbsent(volume, directory)));
     List<String> sizes = volumes.values().stream()
         .flatMap(directory -> directory.size().stream())
-        .map(Quantity::canonical)
+        .map(Quantity::toCanonicalForm)
         .toList();
     if (sizes.isEmpty() || sizes.size() < volumes.size()) {
       return Disk.unknown("The manifests do not contain the size of the disks.");
     }
-    List<String> logDirs =
-        ofRecords.stream().map(directory -> logDir(node, directory)).distinct().toList();
+    List<String> logDirs = ofRecords.stream()
+        .map(directory -> reusableLogDir(node, directory))
+        .distinct()
+        .toList();
     boolean isOneEach = volumes.size() == ofRecords.size() && logDirs.size() == 1;
     return Disk.of(
         sizes,
@@ -173,7 +176,7 @@ final class WorkloadNodes {
             .toList(),
         isOneEach ? logDirs.get(0) : "",
         node.user()
-            .map(user -> Digits.number(user, 9))
+            .map(user -> Digits.parseOrMinusOne(user, 9))
             .orElse(bitnamiMount(node).isPresent() ? BITNAMI_USER : 0));
   }
 
@@ -181,7 +184,7 @@ final class WorkloadNodes {
    * Returns a Helm chart's log directory relative to its volume, or an empty string if kafka.yaml
    * cannot reuse it.
    */
-  private String logDir(KafkaNode node, LogDirectory directory) {
+  private String reusableLogDir(KafkaNode node, LogDirectory directory) {
     String home = FileNames.directory(node.workload().object().file());
     Optional<Mount> ofBitnami =
         bitnamiMount(node).filter(mount -> directory.mount().equals(Optional.of(mount)));
@@ -209,17 +212,17 @@ final class WorkloadNodes {
    */
   private static Optional<Mount> bitnamiMount(KafkaNode node) {
     boolean usesDefault = !node.image().isKnown()
-        && node.declared().explicit("log.dirs").isEmpty()
-        && node.declared().explicit("log.dir").isEmpty();
+        && node.declared().findExplicit("log.dirs").isEmpty()
+        && node.declared().findExplicit("log.dir").isEmpty();
     return node.container()
         .mountOf(BITNAMI_LOG_DIR)
         .filter(mount -> usesDefault && mount.path().startsWith("/bitnami"));
   }
 
-  private static Map<String, Map<String, String>> resources(KafkaNode node) {
+  private static Map<String, Map<String, String>> readResources(KafkaNode node) {
     Map<String, Map<String, String>> resources = new LinkedHashMap<>();
     for (String kind : List.of("requests", "limits")) {
-      resources.put(kind, K8sObject.texts(node.container().node().at("resources", kind)));
+      resources.put(kind, K8sObject.toStringMap(node.container().node().at("resources", kind)));
     }
     return resources;
   }
@@ -229,12 +232,12 @@ final class WorkloadNodes {
    *
    * @param replaced receives the omitted settings that the compiler generates itself
    */
-  private Map<String, String> options(KafkaNode node, Set<String> replaced) {
+  private Map<String, String> readKafkaSettings(KafkaNode node, Set<String> replaced) {
     boolean isSecretFile =
-        node.readFile().filter(file -> file.source().is("Secret")).isPresent();
+        node.propertiesFileInUse().filter(file -> file.source().is("Secret")).isPresent();
     Map<String, String> options = new TreeMap<>();
     for (NodeOption fact : node.declared().all()) {
-      Optional<KafkaOption> known = node.declared().catalogue().broker(fact.name());
+      Optional<KafkaOption> known = node.declared().catalogue().findBrokerProperty(fact.name());
       boolean isSecret = fact.variable().filter(Variable::isSecret).isPresent()
           || known.filter(KafkaOption::isPassword).isPresent()
           || isSecretFile && known.isEmpty();
@@ -247,7 +250,7 @@ final class WorkloadNodes {
       } else if (isLogin
           || !fact.name().equals(RACK) && ComputedOptions.fieldFor(fact.name()).isPresent()) {
         replaced.add(fact.name());
-      } else if (!missing.supplies(fact)) {
+      } else if (!missing.suppliesValueOf(fact)) {
         remarks.accept(
             "Left out: " + fact.name()
                 + (isSecret ? " (from a Secret)" : " (only the running pod knows its value)"),

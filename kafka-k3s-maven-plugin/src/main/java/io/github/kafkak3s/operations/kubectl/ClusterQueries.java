@@ -12,7 +12,7 @@ public interface ClusterQueries {
   QueryResult pods();
 
   /** Returns the objects in the namespace, excluding Secrets, as a JSON list. */
-  QueryResult objects();
+  QueryResult namespaceObjects();
 
   /** Returns the Kubernetes nodes, PersistentVolumes and StorageClasses as a JSON list. */
   QueryResult clusterObjects();
@@ -24,7 +24,7 @@ public interface ClusterQueries {
   QueryResult certificates();
 
   /** Returns the cert-manager CertificateRequests, Issuers and ClusterIssuers as a JSON list. */
-  QueryResult issuance();
+  QueryResult certificateRequestsAndIssuers();
 
   /**
    * Returns a PEM certificate file from a pod, preceded by the pod's certificate reload state if it
@@ -39,13 +39,13 @@ public interface ClusterQueries {
    * @param namespace the namespace of the objects; empty for the default
    * @param names the objects to look for, all of one kind, in the format of the result
    */
-  QueryResult existing(String namespace, List<String> names);
+  QueryResult findExistingObjects(String namespace, List<String> names);
 
   /** Returns the names of the Secrets in the first column of a table. */
-  QueryResult secrets();
+  QueryResult secretNames();
 
   /** Returns the CoreDNS pods in {@code kubectl get pods -o wide} format. */
-  QueryResult dns();
+  QueryResult coreDnsPods();
 
   /** Returns the tail of a container's log. */
   QueryResult log(String pod, String container, boolean isPrevious);
@@ -56,7 +56,7 @@ public interface ClusterQueries {
    * {@code kafka-configs --describe --entity-type brokers}, {@code kafka-cluster list-endpoints}
    * and {@code kafka-log-dirs --describe}.
    */
-  QueryResult kafka(ToolPod pod);
+  QueryResult queryKafkaState(ToolPod pod);
 
   /**
    * Returns the output of {@code nproc}, {@code /proc/loadavg} and the files {@code cpu.pressure}

@@ -28,7 +28,9 @@ public final class Kubectl implements ClusterQueries {
 
   private static final String CLUSTER_KINDS = "nodes,persistentvolumes,storageclasses,namespaces";
 
-  /** The timeout for a single query, or for all queries together after {@link #limitedTo}. */
+  /**
+   * The timeout for a single query, or for all queries together after {@link #withSharedTimeout}.
+   */
   public static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   private static final String PROGRAM = "/io/github/kafkak3s/inspect/inspect.jar";
@@ -94,7 +96,7 @@ public final class Kubectl implements ClusterQueries {
   }
 
   /** Returns a copy whose queries share one deadline, measured from now. */
-  public Kubectl limitedTo(Duration time) {
+  public Kubectl withSharedTimeout(Duration time) {
     return new Kubectl(
         program, context, namespace, time, Optional.of(Instant.now().plus(time)));
   }
@@ -118,14 +120,14 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public QueryResult objects() {
+  public QueryResult namespaceObjects() {
     return get(NAMESPACE_KINDS);
   }
 
   private synchronized QueryResult currentContext() {
     if (current == null) {
       current = context.isEmpty()
-          ? call(List.of("config", "current-context"))
+          ? runKubectl(List.of("config", "current-context"))
           : new QueryResult(context, "");
     }
     return current;
@@ -153,7 +155,7 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public QueryResult issuance() {
+  public QueryResult certificateRequestsAndIssuers() {
     return get("certificaterequests.cert-manager.io,issuers.cert-manager.io,"
         + "clusterissuers.cert-manager.io");
   }
@@ -162,11 +164,12 @@ public final class Kubectl implements ClusterQueries {
   public QueryResult certificate(ToolPod pod, String file) {
     String script = "cat /tmp/kafka-k3s-tls*.state 2>/dev/null; cat \"$0\" || exit;"
         + " echo; cat \"${0%/*}/ca.crt\" 2>/dev/null || true";
-    return call(List.of("exec", pod.pod(), "-c", pod.container(), "--", "sh", "-c", script, file));
+    return runKubectl(
+        List.of("exec", pod.pod(), "-c", pod.container(), "--", "sh", "-c", script, file));
   }
 
   @Override
-  public QueryResult dns() {
+  public QueryResult coreDnsPods() {
     return get(
         "pods",
         "-o",
@@ -184,19 +187,19 @@ public final class Kubectl implements ClusterQueries {
     boolean isInPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
     if (current.error().contains("current-context is not set") && !isInPod) {
       // Without a context, kubectl would try localhost:8080.
-      return QueryResult.none(current.error());
+      return QueryResult.failure(current.error());
     }
-    return call(Stream.concat(Stream.of("get"), Stream.of(arguments)).toList());
+    return runKubectl(Stream.concat(Stream.of("get"), Stream.of(arguments)).toList());
   }
 
   @Override
   public QueryResult log(String pod, String container, boolean isPrevious) {
-    return call(
+    return runKubectl(
         List.of("logs", pod, "-c", container, "--tail=" + LOG_LINES, "--previous=" + isPrevious));
   }
 
   @Override
-  public QueryResult existing(String inNamespace, List<String> names) {
+  public QueryResult findExistingObjects(String inNamespace, List<String> names) {
     List<String> arguments = new ArrayList<>(List.of("--ignore-not-found", "-o", "name"));
     if (!inNamespace.isEmpty()) {
       arguments.add("--namespace=" + inNamespace);
@@ -207,18 +210,18 @@ public final class Kubectl implements ClusterQueries {
   }
 
   @Override
-  public QueryResult secrets() {
+  public QueryResult secretNames() {
     // Use kubectl's table output, which has only names, types and ages. Other formats would make
     // kubectl fetch the content of the Secrets.
     return get("secrets", "--no-headers");
   }
 
   @Override
-  public QueryResult kafka(ToolPod pod) {
-    String jar = Base64.getEncoder().encodeToString(Resources.bytes(Kubectl.class, PROGRAM));
+  public QueryResult queryKafkaState(ToolPod pod) {
+    String jar = Base64.getEncoder().encodeToString(Resources.readBytes(Kubectl.class, PROGRAM));
     String input = jar + "\n" + pod.options() + "\n";
     // Reserve a fifth of the timeout for the queries that diagnose an unresponsive Kafka.
-    return call(
+    return runKubectl(
         limit.dividedBy(5),
         input,
         List.of(
@@ -227,7 +230,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult cpuStats(String pod, String container) {
-    return call(List.of("exec", pod, "-c", container, "--", "sh", "-c", CPU_STATS_SCRIPT));
+    return runKubectl(List.of("exec", pod, "-c", container, "--", "sh", "-c", CPU_STATS_SCRIPT));
   }
 
   @Override
@@ -237,7 +240,7 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult backupReport(String pod, String file) {
-    return call(List.of("exec", pod, "-c", "kafka", "--", "cat", file));
+    return runKubectl(List.of("exec", pod, "-c", "kafka", "--", "cat", file));
   }
 
   @Override
@@ -245,12 +248,12 @@ public final class Kubectl implements ClusterQueries {
     return Optional.of(Instant.now());
   }
 
-  private QueryResult call(List<String> arguments) {
-    return call(Duration.ZERO, "", arguments);
+  private QueryResult runKubectl(List<String> arguments) {
+    return runKubectl(Duration.ZERO, "", arguments);
   }
 
   /** Runs kubectl, and kills it when only {@code reserve} remains of the timeout. */
-  private QueryResult call(Duration reserve, String input, List<String> arguments) {
+  private QueryResult runKubectl(Duration reserve, String input, List<String> arguments) {
     Duration timeout =
         end.map(time -> Duration.between(Instant.now(), time)).orElse(limit).minus(reserve);
     String late =

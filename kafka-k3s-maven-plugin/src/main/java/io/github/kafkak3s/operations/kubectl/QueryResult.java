@@ -32,7 +32,7 @@ public record QueryResult(String text, String error, Outcome outcome) {
     this(text, error, Outcome.COMPLETED);
   }
 
-  public static QueryResult none(String error) {
+  public static QueryResult failure(String error) {
     return new QueryResult("", error);
   }
 
@@ -59,6 +59,6 @@ public record QueryResult(String text, String error, Outcome outcome) {
         .filter(line -> !line.isBlank() && !DEBUG_LINE.matcher(line).matches())
         .reduce((before, after) -> after)
         .orElse(error.strip());
-    return Texts.visible(EXEC_QUERY.matcher(last).replaceAll(""));
+    return Texts.escapeInvisible(EXEC_QUERY.matcher(last).replaceAll(""));
   }
 }

@@ -33,14 +33,14 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
 
   @Override
   public QueryResult pods() {
-    return objects();
+    return namespaceObjects();
   }
 
   @Override
-  public QueryResult objects() {
+  public QueryResult namespaceObjects() {
     QueryResult objects = read("objects.json");
     return objects.isEmpty() && objects.error().isEmpty()
-        ? QueryResult.none("the directory of saved answers has no objects.json")
+        ? QueryResult.failure("the directory of saved answers has no objects.json")
         : objects;
   }
 
@@ -60,7 +60,7 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   }
 
   @Override
-  public QueryResult issuance() {
+  public QueryResult certificateRequestsAndIssuers() {
     return read("issuance.json");
   }
 
@@ -70,17 +70,17 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   }
 
   @Override
-  public QueryResult dns() {
+  public QueryResult coreDnsPods() {
     return readIfSaved("kube-dns.txt");
   }
 
   @Override
-  public QueryResult existing(String namespace, List<String> names) {
+  public QueryResult findExistingObjects(String namespace, List<String> names) {
     return readIfSaved("names.txt");
   }
 
   private QueryResult readIfSaved(String name) {
-    return Files.exists(directory.resolve(name)) ? read(name) : QueryResult.none("not saved");
+    return Files.exists(directory.resolve(name)) ? read(name) : QueryResult.failure("not saved");
   }
 
   @Override
@@ -89,12 +89,12 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   }
 
   @Override
-  public QueryResult secrets() {
+  public QueryResult secretNames() {
     return read("secrets.txt");
   }
 
   @Override
-  public QueryResult kafka(ToolPod pod) {
+  public QueryResult queryKafkaState(ToolPod pod) {
     List<QueryResult> answers = Stream.of(
             "quorum.txt", "partitions.txt", "options.txt", "brokers.txt", "log-dirs.txt")
         .map(this::read)
@@ -131,11 +131,12 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
 
   private QueryResult read(String name) {
     if (!NAME.matcher(name).matches() || !Files.exists(directory.resolve(name))) {
-      return QueryResult.none("");
+      return QueryResult.failure("");
     }
     Findings faults = new Findings();
     return YamlSource.read(directory.resolve(name), name, YamlLimits.MANIFESTS, faults)
         .map(text -> new QueryResult(text, ""))
-        .orElseGet(() -> QueryResult.none(name + ": " + faults.sorted().get(0).message()));
+        .orElseGet(
+            () -> QueryResult.failure(name + ": " + faults.sorted().get(0).message()));
   }
 }

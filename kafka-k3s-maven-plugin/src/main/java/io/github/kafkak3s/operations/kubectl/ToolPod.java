@@ -32,7 +32,7 @@ public record ToolPod(String pod, String container, String tool, String options)
   public static Optional<ToolPod> of(KafkaNode node) {
     for (NodeListener listener : node.listeners()) {
 
-      if (node.isBetweenBrokers(listener) && listener.advertised().isPresent()) {
+      if (node.isInterBrokerListener(listener) && listener.advertised().isPresent()) {
         String address = listener.advertised().get().host() + ":"
             + listener.advertised().get().port();
         return listener
@@ -55,7 +55,7 @@ public record ToolPod(String pod, String container, String tool, String options)
     return new ToolPod(
         node.podName(),
         node.container().name(),
-        node.image().tool("kafka-topics"),
+        node.image().toolPath("kafka-topics"),
         "bootstrap.servers=" + address + "\n" + options);
   }
 
@@ -70,7 +70,9 @@ public record ToolPod(String pod, String container, String tool, String options)
         .filter(fact -> fact.name().indexOf("password") < 0 || fact.raw().contains("${"))
         .toList();
     used.forEach(fact -> options.add(fact.name() + "="
-        + (fact.name().endsWith(".allowed.paths") ? usedPaths(fact.raw(), used) : fact.raw())));
+        + (fact.name().endsWith(".allowed.paths")
+            ? filterUsedPaths(fact.raw(), used)
+            : fact.raw())));
     return options.toString();
   }
 
@@ -78,7 +80,7 @@ public record ToolPod(String pod, String container, String tool, String options)
    * Filters an allowed-paths list to the paths that the settings use. Kafka rejects missing paths,
    * such as a new listener's certificate in a pod that has not restarted yet.
    */
-  private static String usedPaths(String paths, List<NodeOption> options) {
+  private static String filterUsedPaths(String paths, List<NodeOption> options) {
     return Stream.of(paths.split(","))
         .filter(path -> options.stream().anyMatch(each -> each.raw().contains(":" + path.strip())))
         .collect(Collectors.joining(","));

@@ -84,7 +84,7 @@ final class PageNames {
   }
 
   /** Returns the name of the Secret that holds the broker and controller certificate. */
-  String certificate() {
+  String certificateSecretName() {
     String secret =
         first.volume("tls").map(volume -> volume.textAt("secret", "secretName")).orElse("");
     return secret.isEmpty() ? cluster() + "-tls" : secret;
@@ -105,7 +105,7 @@ final class PageNames {
   }
 
   /** Returns a pod's PVC names, separated by spaces. */
-  String claims(int number) {
+  String pvcNames(int number) {
     return workload(number).claimTemplates().stream()
         .map(claim -> claim.textAt("metadata", "name") + "-" + pod(number))
         .collect(Collectors.joining(" "));

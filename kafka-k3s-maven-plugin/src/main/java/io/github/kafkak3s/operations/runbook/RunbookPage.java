@@ -39,17 +39,18 @@ public final class RunbookPage {
   private RunbookPage(PageNames names) {
     this.names = names;
     replacements.put("/opt/kafka/bin/kafka-[a-z-]+[.]sh", this::tool);
-    replacements.put("--command-config", this::options);
-    replacements.put("(?<=--bootstrap-server )kafka-bootstrap:9092", text -> server());
+    replacements.put("--command-config", this::recordCommandConfigOption);
+    replacements.put(
+        "(?<=--bootstrap-server )kafka-bootstrap:9092", text -> bootstrapServerArguments());
     replacements.put(
         "kafka-[0-9][.]kafka[.]kafka[.]svc[.]cluster[.]local",
         text -> names.host(text.charAt("kafka-".length()) - '0'));
-    replacements.put("data-kafka-[0-9]", text -> names.claims(number(text)));
+    replacements.put("data-kafka-[0-9]", text -> names.pvcNames(parseLastDigit(text)));
     replacements.put(
         "(?<=--controller-id |--entity-name |Isr: )[0-9](?!\\w)",
-        text -> names.nodeId(number(text)));
-    replacements.put("(?<![\\w.-])kafka-[0-9](?!\\w)", text -> names.pod(number(text)));
-    replacements.put("(?<![\\w.-])kafka-tls\\b", text -> names.certificate());
+        text -> names.nodeId(parseLastDigit(text)));
+    replacements.put("(?<![\\w.-])kafka-[0-9](?!\\w)", text -> names.pod(parseLastDigit(text)));
+    replacements.put("(?<![\\w.-])kafka-tls\\b", text -> names.certificateSecretName());
     replacements.put("(?<=deploy/|secrets/)kafka(?![\\w-])", text -> names.directory());
     replacements.put("(?<=statefulset[/ ])kafka(?![\\w-])", text -> names.statefulSet());
     replacements.put(
@@ -68,11 +69,11 @@ public final class RunbookPage {
    * command.
    */
   public static boolean isRunbook(String name, String page) {
-    return marker(name).matcher(page).find();
+    return markerPattern(name).matcher(page).find();
   }
 
   /** Matches the code span that marks a runbook. The sentence around it may have any wording. */
-  private static Pattern marker(String name) {
+  private static Pattern markerPattern(String name) {
     return Pattern.compile("`mvn kafka-k3s:explain -Dpage=" + Pattern.quote(name) + "( [^`]*)?`");
   }
 
@@ -91,7 +92,7 @@ public final class RunbookPage {
     String introduction = names.hasOneBroker() ? CLUSTER + ONLY_BROKER : CLUSTER;
     String text = WITH_TLS.matcher(page).replaceAll(names.tools().isSecured() ? "$1$2" : "");
     return new RunbookPage(names)
-        .replace(Stream.of(text.split("\\R{2}", -1))
+        .replaceExampleNames(Stream.of(text.split("\\R{2}", -1))
             .map(paragraph -> isRunbook(name, paragraph) ? introduction : paragraph)
             .collect(Collectors.joining("\n\n")));
   }
@@ -110,10 +111,11 @@ public final class RunbookPage {
     RunbookPage runbook = new RunbookPage(new PageNames(cluster, failed));
     return COMMAND
         .matcher(page)
-        .replaceAll(command -> Matcher.quoteReplacement(runbook.replace(command.group())));
+        .replaceAll(
+            command -> Matcher.quoteReplacement(runbook.replaceExampleNames(command.group())));
   }
 
-  private String replace(String text) {
+  private String replaceExampleNames(String text) {
     // Replace in a single pass, because a substituted name may match another pattern.
     List<UnaryOperator<String>> inOrder = List.copyOf(replacements.values());
     return Pattern.compile("(" + String.join(")|(", replacements.keySet()) + ")")
@@ -127,22 +129,22 @@ public final class RunbookPage {
         });
   }
 
-  private static int number(String text) {
+  private static int parseLastDigit(String text) {
     return text.charAt(text.length() - 1) - '0';
   }
 
   private String tool(String path) {
     tool = path.substring(TOOL, path.length() - ".sh".length());
     hasOptions = false;
-    return names.tools().image().tool(tool);
+    return names.tools().image().toolPath(tool);
   }
 
-  private String options(String option) {
+  private String recordCommandConfigOption(String option) {
     hasOptions = true;
     return option;
   }
 
-  private String server() {
-    return hasOptions ? names.tools().server() : names.tools().connection(tool);
+  private String bootstrapServerArguments() {
+    return hasOptions ? names.tools().server() : names.tools().connectionArguments(tool);
   }
 }

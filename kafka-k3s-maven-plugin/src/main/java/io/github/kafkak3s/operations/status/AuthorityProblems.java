@@ -23,11 +23,13 @@ record AuthorityProblems(StatusContext context) {
    */
   private static final Duration WARNING_PERIOD = Duration.ofDays(7);
 
-  List<Problem> all() {
-    return Stream.of(changed(), shortLived()).flatMap(Optional::stream).toList();
+  List<Problem> findProblems() {
+    return Stream.of(diagnoseChangedCa(), diagnoseShortLivedCa())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
-  private Optional<Problem> changed() {
+  private Optional<Problem> diagnoseChangedCa() {
     return CHANGE
         .matcher(context.certificate().join().text())
         .results()
@@ -42,7 +44,7 @@ record AuthorityProblems(StatusContext context) {
    * Reports a cert-manager CA that is valid for less than a year, as it is by default. An
    * intermediate CA may be replaced without harm, so only the CA that expires last counts.
    */
-  private Optional<Problem> shortLived() {
+  private Optional<Problem> diagnoseShortLivedCa() {
     if (context.certificates().isEmpty()) {
       return Optional.empty();
     }

@@ -61,7 +61,7 @@ record BackupJob(
   }
 
   /** Returns a field of the report, or an empty string. */
-  String report(String field) {
+  String reportField(String field) {
     return reportQuery.join().getOrDefault(field, "");
   }
 
@@ -71,12 +71,12 @@ record BackupJob(
    */
   String state() {
     String id = object.annotations().getOrDefault("kafka-k3s/restore-id", "");
-    return report("restoreId").equals(id) ? report("state") : "";
+    return reportField("restoreId").equals(id) ? reportField("state") : "";
   }
 
   /** Returns the restore points of the whole cluster, as of this broker's last backup. */
   Stream<Instant> restorePoints() {
-    return Stream.of(report("restorePoints").split(" ", -1))
+    return Stream.of(reportField("restorePoints").split(" ", -1))
         .flatMap(each -> Times.of(each).stream());
   }
 
@@ -87,7 +87,7 @@ record BackupJob(
         .filter(pod -> pod.name().startsWith(object.name() + "-") && pod.phase().equals("Pending"))
         .flatMap(pod -> Stream.concat(
             pod.containers().stream().map(ContainerState::waitingMessage),
-            live.event(pod.object(), "FailedScheduling", "FailedMount").stream()
+            live.findLatestEvent(pod.object(), "FailedScheduling", "FailedMount").stream()
                 .map(Event::message)))
         .filter(message -> !message.isBlank());
   }

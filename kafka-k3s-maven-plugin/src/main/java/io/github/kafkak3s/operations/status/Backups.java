@@ -35,7 +35,7 @@ final class Backups {
     List<BackupJob> jobs = BackupJob.findAll(context);
     backups = jobs.stream().filter(job -> !job.isRestore()).toList();
     restore = jobs.stream().filter(BackupJob::isRestore).findFirst();
-    query = backups.isEmpty() ? QueryResult.none("") : context.queries().cronJobs();
+    query = backups.isEmpty() ? QueryResult.failure("") : context.queries().cronJobs();
     cronJobs = LiveObjects.read("the answer for the CronJobs", query.text());
   }
 
@@ -43,7 +43,7 @@ final class Backups {
    * Returns the backup lines of the status summary, or an empty list if the cluster has no
    * scheduled backups.
    */
-  List<String> lines() {
+  List<String> summaryLines() {
     if (backups.isEmpty()) {
       return List.of();
     }
@@ -51,7 +51,7 @@ final class Backups {
     lines.add("  backup: "
         + (query.error().isEmpty()
             ? backups.stream()
-                .map(job -> job.object().name() + " " + age(lastSuccess(job)))
+                .map(job -> job.object().name() + " " + formatAge(lastSuccess(job)))
                 .collect(Collectors.joining(", "))
             : "unknown: " + query.lastError()));
     List<Instant> points = restorePoints();
@@ -69,9 +69,9 @@ final class Backups {
 
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
-    restore.map(this::ofRestore).ifPresent(problems::add);
+    restore.map(this::diagnoseRestore).ifPresent(problems::add);
     if (!context.isStopped() && query.error().isEmpty()) {
-      backups.forEach(job -> ofBackup(job).ifPresent(problems::add));
+      backups.forEach(job -> diagnoseBackup(job).ifPresent(problems::add));
     }
     return problems;
   }
@@ -107,7 +107,7 @@ final class Backups {
         .flatMap(live -> Times.of(live, "status", "lastSuccessfulTime"));
   }
 
-  private Optional<Problem> ofBackup(BackupJob job) {
+  private Optional<Problem> diagnoseBackup(BackupJob job) {
     String name = job.object().name();
     Optional<K8sObject> live = cronJobs.find(job.object());
     if (live.isEmpty()) {
@@ -127,17 +127,17 @@ final class Backups {
     String state = isOverdue ? "is overdue" : hasFailed ? "has failed" : "cannot start";
     boolean isSuspended = live.get().node().textAt("spec", "suspend").equals("true");
     return Optional.of(Problem.warning(
-            "%s %s. Its last good backup: %s".formatted(name, state, age(lastSuccess(job))))
+            "%s %s. Its last good backup: %s".formatted(name, state, formatAge(lastSuccess(job))))
         .withSeverity(isOverdue ? Severity.ERROR : Severity.WARNING)
-        .seen(hasFailed ? job.report("message") : "")
+        .seen(hasFailed ? job.reportField("message") : "")
         .seen(isSuspended ? "the CronJob is suspended" : "")
         .seen(startProblems.stream())
         .help("remove the cause, and start a backup: "
-            + context.kubectl("create job --from=cronjob/%1$s %1$s-now".formatted(name))));
+            + context.kubectlCommand("create job --from=cronjob/%1$s %1$s-now".formatted(name))));
   }
 
-  private Problem ofRestore(BackupJob job) {
-    String message = job.report("message");
+  private Problem diagnoseRestore(BackupJob job) {
+    String message = job.reportField("message");
     return switch (job.state()) {
       case "succeeded" ->
         Problem.warning(
@@ -148,7 +148,7 @@ final class Backups {
                 "The restore has failed. Topics and users are not applied until it is complete")
             .seen(message)
             .help("remove the cause, and run it again: "
-                + context.kubectl(
+                + context.kubectlCommand(
                     "delete job --ignore-not-found " + job.object().name()) + "; "
                 + context.committed().applyCommand());
       case "waiting" -> Problem.warning("The restore is waiting").seen(message);
@@ -159,7 +159,8 @@ final class Backups {
             .seen(job.startProblems(context.live()))
             .help(
                 context.live().find(job.object()).isPresent()
-                    ? context.kubectl("describe pod -l job-name=" + job.object().name())
+                    ? context.kubectlCommand(
+                        "describe pod -l job-name=" + job.object().name())
                     : context.committed().applyCommand());
     };
   }
@@ -173,7 +174,7 @@ final class Backups {
     }
   }
 
-  private String age(Optional<Instant> time) {
+  private String formatAge(Optional<Instant> time) {
     return time.map(each -> Times.format(Duration.between(each, context.time()).abs()) + " ago")
         .orElse("none yet");
   }

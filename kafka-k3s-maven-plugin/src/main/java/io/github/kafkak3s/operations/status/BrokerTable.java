@@ -24,19 +24,21 @@ record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) 
       rows.add(List.of(
           committed.nameOf(id),
           Long.toString(kafka.topics().replicasOn(id)),
-          kafka.logDirs().disks().containsKey(id) ? Sizes.format(kafka.logDirs().used(id)) : "–",
-          kafka.logDirs().fullest(id).map(BrokerTable::usage).orElse("–"),
-          state(id)));
+          kafka.logDirs().disks().containsKey(id)
+              ? Sizes.format(kafka.logDirs().usedBytes(id))
+              : "–",
+          kafka.logDirs().fullestDisk(id).map(BrokerTable::formatDiskUsage).orElse("–"),
+          describeBrokerState(id)));
     }
     return rows;
   }
 
-  private static String usage(LogDirs.Disk disk) {
+  private static String formatDiskUsage(LogDirs.Disk disk) {
     return Math.round(100.0 * (disk.total() - disk.free()) / disk.total()) + " % of "
         + Sizes.format(disk.total());
   }
 
-  private String state(int id) {
+  private String describeBrokerState(int id) {
     if (committed.isRemoved(id)) {
       return "removed";
     }

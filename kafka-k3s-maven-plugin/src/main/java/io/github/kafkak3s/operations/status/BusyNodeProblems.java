@@ -25,7 +25,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
    * Returns the problems caused by CPU starvation. Queries CPU statistics only if Kafka appears
    * slow, because each query starts a process in a pod.
    */
-  List<Problem> all() {
+  List<Problem> findProblems() {
     List<PodState> running = context.pods(pod -> pod.runningSince().isPresent());
     if (!kafka.isLeaderless() && !kafka.isSlow() && running.stream().noneMatch(this::isSlow)) {
       return List.of();
@@ -43,10 +43,10 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
     Map<String, Problem> problems = new TreeMap<>();
     slow.forEach((pod, time) -> {
       String cause = time.isThrottled() ? "CPU limit" : "busy nodes";
-      Problem own =
-          Causes.of(context, cause, Phrase.counted("node", nodes)).of(List.of(pod.name()));
+      Problem own = Causes.of(context, cause, Phrase.nounWithNames("node", nodes))
+          .withPods(List.of(pod.name()));
       Problem all = problems.getOrDefault(cause, own).merge(own).seen(pod.name() + ": " + time);
-      problems.put(cause, timeout(pod).map(all::seen).orElse(all));
+      problems.put(cause, findProbeTimeout(pod).map(all::seen).orElse(all));
     });
     return List.copyOf(problems.values());
   }
@@ -67,14 +67,14 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
   private boolean isSlow(PodState pod) {
     Instant since = Collections.max(
         List.of(context.lastStart().plusSeconds(30), context.time().minusSeconds(120)));
-    return timeout(pod).isPresent()
+    return findProbeTimeout(pod).isPresent()
         || context.controllers().mayHaveLeader()
-            && (context.log(pod).elections(since) > MAX_ELECTIONS
+            && (context.log(pod).countElectionsSince(since) > MAX_ELECTIONS
                 || !pod.isServing() && context.isOlder(pod.runningSince(), 1));
   }
 
   /** Returns the last probe event of an unready pod, if that probe timed out. */
-  private Optional<Event> timeout(PodState pod) {
+  private Optional<Event> findProbeTimeout(PodState pod) {
     return context
         .lastProbe(pod)
         .filter(probe -> !pod.isReady() && ProcessProblems.isProbeTimeout(probe));

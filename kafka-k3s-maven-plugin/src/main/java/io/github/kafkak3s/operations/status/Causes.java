@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /** Creates problems from the message templates in {@code causes.yaml}. */
 final class Causes {
-  private static final YamlMap TABLE = KnownError.table("causes.yaml");
+  private static final YamlMap TABLE = KnownError.loadTable("causes.yaml");
 
   private Causes() {}
 
@@ -22,7 +22,7 @@ final class Causes {
   static Problem of(UnaryOperator<String> words, String name, Object... values) {
     YamlMap row = (YamlMap) TABLE.at(name);
     String severity = row.entries().iterator().next().name();
-    return KnownError.problem(row.textAt(severity), row, List.of(values), words)
+    return KnownError.createProblem(row.textAt(severity), row, List.of(values), words)
         .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
         .effect(KnownError.expand(row.textAt("happens"), List.of(values), words));
   }

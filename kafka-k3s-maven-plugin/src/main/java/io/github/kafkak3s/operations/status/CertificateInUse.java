@@ -24,12 +24,12 @@ record CertificateInUse(
    * Returns the time by which all pods have the same certificate files as this pod. Other kubelets
    * may update their mounts up to 90 seconds later.
    */
-  Instant inAllPods() {
+  Instant propagationDeadline() {
     return since.plusSeconds(90);
   }
 
   /** Parses the certificate state lines in a text, ignoring all other lines. */
-  static List<CertificateInUse> all(String text) {
+  static List<CertificateInUse> parseAll(String text) {
     return LINE.matcher(text)
         .results()
         .map(line -> new CertificateInUse(

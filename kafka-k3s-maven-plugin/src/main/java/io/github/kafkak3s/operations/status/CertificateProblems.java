@@ -49,7 +49,7 @@ record CertificateProblems(StatusContext context) {
      * Estimates the expiry of the certificate that was current at the given time. Assumes that each
      * certificate was issued at the renewal time of its predecessor.
      */
-    Instant endFor(Instant loaded) {
+    Instant estimateExpiryIfLoadedAt(Instant loaded) {
       Duration period = Duration.between(start, renewal);
       Duration missed = Duration.between(loaded, start);
       long renewals = missed.isNegative() ? 0 : missed.dividedBy(period) + 1;
@@ -57,32 +57,35 @@ record CertificateProblems(StatusContext context) {
     }
   }
 
-  List<Problem> all() {
+  List<Problem> findProblems() {
     List<Problem> problems = new ArrayList<>();
     for (K8sObject certificate : context.certificates()) {
       Validity.of(certificate).ifPresent(validity -> {
-        notRenewed(certificate, validity).ifPresent(problems::add);
-        outdated(certificate, validity).ifPresent(problems::add);
+        diagnoseMissedRenewal(certificate, validity).ifPresent(problems::add);
+        diagnoseOutdatedPods(certificate, validity).ifPresent(problems::add);
       });
     }
     for (CertificateInUse certificate : context.certificatesInUse()) {
-      String secret = secretAt(certificate.directory());
-      refused(certificate, secret).or(() -> overdue(certificate, secret)).ifPresent(problems::add);
+      String secret = secretNameMountedAt(certificate.directory());
+      diagnoseRejectedCertificate(certificate, secret)
+          .or(() -> diagnoseOverdueRenewal(certificate, secret))
+          .ifPresent(problems::add);
     }
     if (context.certificatesInUse().isEmpty()) {
-      context.mountedCertificate().flatMap(this::expiring).ifPresent(problems::add);
+      context.mountedCertificate().flatMap(this::diagnoseExpiry).ifPresent(problems::add);
     }
-    problems.addAll(new AuthorityProblems(context).all());
+    problems.addAll(new AuthorityProblems(context).findProblems());
     return problems;
   }
 
-  private Optional<Problem> refused(CertificateInUse certificate, String secret) {
+  private Optional<Problem> diagnoseRejectedCertificate(
+      CertificateInUse certificate, String secret) {
     String expiry = (certificate.end().isBefore(context.time()) ? "expired on " : "expires on ")
         + Times.format(certificate.end());
     return certificate
         .refusal()
         .map(reason -> Causes.of(context, "refused certificate", secret, reason, expiry)
-            .of(PodState.names(context.pods())));
+            .withPods(PodState.names(context.pods())));
   }
 
   /**
@@ -90,7 +93,7 @@ record CertificateProblems(StatusContext context) {
    * less and 60 days or less remain. For comparison, cert-manager renews when a third of the
    * lifetime remains.
    */
-  private Optional<Problem> overdue(CertificateInUse certificate, String secret) {
+  private Optional<Problem> diagnoseOverdueRenewal(CertificateInUse certificate, String secret) {
     Duration left = Duration.between(context.time(), certificate.end());
     Duration quarter = Duration.between(certificate.start(), certificate.end()).dividedBy(4);
     boolean isOfCertManager = context.certificates().stream()
@@ -100,18 +103,19 @@ record CertificateProblems(StatusContext context) {
         || left.compareTo(EXPIRY_WARNING_PERIOD) > 0) {
       return Optional.empty();
     }
-    return Optional.of(notRenewed("The certificate in Secret " + secret, certificate.end())
-        .help("renew it (docs/security.md, \"Renewal\")" + NO_RESTART)
-        .rule(RULE));
+    return Optional.of(
+        diagnoseMissedRenewal("The certificate in Secret " + secret, certificate.end())
+            .help("renew it (docs/security.md, \"Renewal\")" + NO_RESTART)
+            .rule(RULE));
   }
 
-  private Problem notRenewed(String certificate, Instant end) {
+  private Problem diagnoseMissedRenewal(String certificate, Instant end) {
     return end.isBefore(context.time())
         ? Problem.error(certificate + " expired on " + Times.format(end))
         : Problem.warning(certificate + " is not renewed and expires on " + Times.format(end));
   }
 
-  private String secretAt(String directory) {
+  private String secretNameMountedAt(String directory) {
     return context.committed().nodes().stream()
         .flatMap(node -> node.volumeAt(directory).stream())
         .map(volume -> volume.textAt("secret", "secretName"))
@@ -123,16 +127,16 @@ record CertificateProblems(StatusContext context) {
    * Checks a certificate that is not renewed automatically for expiry, and for pods that still use
    * an older certificate.
    */
-  private Optional<Problem> expiring(X509Certificate certificate) {
+  private Optional<Problem> diagnoseExpiry(X509Certificate certificate) {
     Instant start = certificate.getNotBefore().toInstant();
     Instant end = certificate.getNotAfter().toInstant();
     List<String> older =
         context.podNames(pod -> pod.readySince().filter(start::isAfter).isPresent());
     if (!older.isEmpty()) {
-      return Optional.of(Causes.of(context, "older certificate").of(older));
+      return Optional.of(Causes.of(context, "older certificate").withPods(older));
     }
     if (end.isBefore(context.time())) {
-      String steps = new PodDeletion(context).afterExpiry(Optional.of(end));
+      String steps = new PodDeletion(context).adviceAfterCertificateExpiry(Optional.of(end));
       return Optional.of(Causes.of(context, "expired certificate", Times.format(end), steps));
     }
     return end.isAfter(context.time().plus(EXPIRY_WARNING_PERIOD))
@@ -140,32 +144,33 @@ record CertificateProblems(StatusContext context) {
         : Optional.of(Causes.of(context, "expiring certificate", Times.format(end)));
   }
 
-  private Optional<Problem> notRenewed(K8sObject certificate, Validity validity) {
+  private Optional<Problem> diagnoseMissedRenewal(K8sObject certificate, Validity validity) {
     Duration overdue = Duration.between(validity.renewal(), context.time());
     Duration rest = Duration.between(validity.renewal(), validity.end());
     if (overdue.compareTo(rest.dividedBy(4)) < 0) {
       return Optional.empty();
     }
-    Problem problem = notRenewed(certificate.displayName(), validity.end()).rule(RULE);
+    Problem problem =
+        diagnoseMissedRenewal(certificate.displayName(), validity.end()).rule(RULE);
     return Optional.of(new IssuanceProblems(context)
-        .ofDue(certificate)
+        .diagnoseDueCertificate(certificate)
         .map(cause -> problem.seen(cause.what()).seen(cause.seen().stream()).help(cause.help()))
         .orElseGet(() -> problem
             .seen(PodState.conditionMessage(certificate, "Issuing").orElse(""))
             .help("check why cert-manager cannot renew it: "
-                + context.kubectl("describe certificate " + certificate.name()))));
+                + context.kubectlCommand("describe certificate " + certificate.name()))));
   }
 
   /** Reports pods that started before the last renewal and do not reload certificates. */
-  private Optional<Problem> outdated(K8sObject certificate, Validity validity) {
+  private Optional<Problem> diagnoseOutdatedPods(K8sObject certificate, Validity validity) {
     String secret = certificate.node().textAt("spec", "secretName");
     List<PodState> pods = context.pods().stream()
         .filter(pod -> pod.requiredObjects("Secret").contains(secret) && !pod.reloadsCertificates())
         .filter(pod -> pod.runningSince().filter(validity.start()::isAfter).isPresent())
         .toList();
-    String together = new PodDeletion(context).restartTogether(pods);
+    String together = new PodDeletion(context).simultaneousRestartAdvice(pods);
     return pods.stream()
-        .map(pod -> validity.endFor(pod.runningSince().orElseThrow()))
+        .map(pod -> validity.estimateExpiryIfLoadedAt(pod.runningSince().orElseThrow()))
         .min(Comparator.naturalOrder())
         .map(end -> Causes.of(
             context,
@@ -174,6 +179,6 @@ record CertificateProblems(StatusContext context) {
             certificate.displayName(),
             Times.format(validity.start()),
             together))
-        .map(problem -> problem.of(PodState.names(pods)));
+        .map(problem -> problem.withPods(PodState.names(pods)));
   }
 }

@@ -28,19 +28,22 @@ record ClientProblems(StatusContext context) {
   private static final Pattern DENIED = Pattern.compile(
       "Principal = .* is Denied operation = \\S+ from host = (\\S+) .*?(?= \\([\\w.]+\\)$|$)");
 
-  List<Problem> all() {
-    return Stream.concat(rejected(DENIED, this::denied), rejected(PASSWORD, this::password))
+  List<Problem> findProblems() {
+    return Stream.concat(
+            diagnoseRejectedClients(DENIED, this::diagnoseMissingAcl),
+            diagnoseRejectedClients(PASSWORD, this::diagnoseWrongPassword))
         .toList();
   }
 
   /** Returns one problem per rejected client, based on its last attempt. */
-  private Stream<Problem> rejected(Pattern sign, Function<List<Line>, Problem> explain) {
+  private Stream<Problem> diagnoseRejectedClients(
+      Pattern sign, Function<List<Line>, Problem> explain) {
     boolean isApplying = context
-        .provisioners()
+        .provisionerPods()
         .anyMatch(pod ->
             pod.phase().equals("Pending") && !pod.isFailing() && context.isNew(pod.object(), 10));
     return context.pods().stream()
-        .flatMap(pod -> context.log(pod).since(context.time().minus(LOOKBACK), sign))
+        .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), sign))
         .sorted(Comparator.comparing(Line::time))
         .collect(
             Collectors.groupingBy(line -> line.found().group(1), TreeMap::new, Collectors.toList()))
@@ -53,29 +56,31 @@ record ClientProblems(StatusContext context) {
             : each);
   }
 
-  private Problem denied(List<Line> attempts) {
+  private Problem diagnoseMissingAcl(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
     return KnownError.match("authorizer", last.found().group(), context::placeholderValue)
         .orElseThrow()
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
-        .of(List.of(name(last)), "is not authorized")
+        .withPods(List.of(clientName(last)), "is not authorized")
         .seen(last.time(), last.found().group());
   }
 
-  private Problem password(List<Line> attempts) {
+  private Problem diagnoseWrongPassword(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
     Problem problem = Problem.warning("Kafka rejects the password of a client")
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.INFO : Severity.WARNING)
-        .of(List.of(name(last)), attempts.size() == 1 ? "could not connect" : "cannot connect")
+        .withPods(
+            List.of(clientName(last)),
+            attempts.size() == 1 ? "could not connect" : "cannot connect")
         .seen(last.time(), last.found().group(2))
         .help(context.committed().provisioners().stream()
             .filter(each -> each.is("Deployment"))
             .findFirst()
             .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
-                + new PodDeletion(context).restart(each) + ". Then restart the client")
+                + new PodDeletion(context).restartCommand(each) + ". Then restart the client")
             .orElse("set the same password for the client and in Kafka"));
-    return client(last)
-        .flatMap(pod -> afterPasswordChange(pod, last.time()))
+    return findClientPod(last)
+        .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
         .map(problem::help)
         .orElse(problem);
   }
@@ -84,11 +89,11 @@ record ClientProblems(StatusContext context) {
    * Returns the help message for a rejected client if the provisioner changed that user's password
    * in Kafka before the failed connection attempt.
    */
-  private Optional<String> afterPasswordChange(PodState client, Instant attempt) {
+  private Optional<String> helpAfterPasswordChange(PodState client, Instant attempt) {
     String prefix = context.committed().userSecretPrefix();
     for (String secret : client.requiredObjects("Secret")) {
       Optional<Instant> set = secret.startsWith(prefix)
-          ? passwordSet(secret.substring(prefix.length())).filter(attempt::isAfter)
+          ? lastPasswordChangeTime(secret.substring(prefix.length())).filter(attempt::isAfter)
           : Optional.empty();
       if (set.isPresent()) {
         String known =
@@ -105,13 +110,14 @@ record ClientProblems(StatusContext context) {
   }
 
   /** Returns when the provisioner's last run completed, if that run changed a user's password. */
-  private Optional<Instant> passwordSet(String user) {
+  private Optional<Instant> lastPasswordChangeTime(String user) {
     return context
-        .provisioners()
+        .provisionerPods()
         .flatMap(pod -> pod.containers().stream()
             .filter(
                 each -> context.log(pod, each, false).hasLine("set the password of user " + user)))
-        .flatMap(each -> each.terminated().flatMap(ContainerState.Termination::time).stream())
+        .flatMap(
+            each -> each.currentTermination().flatMap(ContainerState.Termination::time).stream())
         .max(Comparator.naturalOrder());
   }
 
@@ -130,21 +136,21 @@ record ClientProblems(StatusContext context) {
     }
     Instant expected = last.plus(pause.multipliedBy(2)).plusSeconds(60);
     boolean isApplied = context
-        .provisioners()
+        .provisionerPods()
         .flatMap(pod -> pod.containers().stream())
-        .flatMap(each -> each.terminated().stream())
+        .flatMap(each -> each.currentTermination().stream())
         .anyMatch(end -> !end.isFailure() && end.time().filter(last::isBefore).isPresent());
     return isApplied || attempts.size() > 1 && expected.isBefore(context.time());
   }
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
-  private String name(Line attempt) {
-    return client(attempt).map(PodState::name).orElse(attempt.found().group(1));
+  private String clientName(Line attempt) {
+    return findClientPod(attempt).map(PodState::name).orElse(attempt.found().group(1));
   }
 
-  private Optional<PodState> client(Line attempt) {
+  private Optional<PodState> findClientPod(Line attempt) {
     return context.live().pods().stream()
-        .filter(pod -> pod.status("podIP").equals(attempt.found().group(1)))
+        .filter(pod -> pod.statusField("podIP").equals(attempt.found().group(1)))
         .findFirst();
   }
 }

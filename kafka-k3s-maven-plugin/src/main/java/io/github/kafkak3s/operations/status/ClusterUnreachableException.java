@@ -15,7 +15,7 @@ public final class ClusterUnreachableException extends Exception {
 
   /** Creates an exception that explains a failed query. */
   public static ClusterUnreachableException of(QueryResult answer) {
-    String error = Problem.printable(answer.lastError());
+    String error = Problem.escapeAndTruncate(answer.lastError());
     Problem cause = switch (answer.outcome()) {
       case TIMED_OUT -> Causes.of(word -> error, "API server timeout");
       case NOT_INSTALLED -> Causes.of(word -> error, "no kubectl");

@@ -22,7 +22,7 @@ public record CommittedManifests(ManifestModel bundle) {
    * The text that follows a kafka.yaml field name in a help message and explains how to apply the
    * edit.
    */
-  static final String APPLY_EDIT = applyEdit("");
+  static final String APPLY_EDIT = applyEditAdvice("");
 
   private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
   private static final String PROVISION = "kafka-k3s/provision";
@@ -55,7 +55,9 @@ public record CommittedManifests(ManifestModel bundle) {
 
   /** Returns Kafka's namespace, or an empty string if the manifests do not set it. */
   public String namespace() {
-    return kafka().isEmpty() ? "" : kafka().get(0).object().namespace();
+    return selectKafkaResources().isEmpty()
+        ? ""
+        : selectKafkaResources().get(0).object().namespace();
   }
 
   /** Returns the Kafka nodes. */
@@ -71,7 +73,7 @@ public record CommittedManifests(ManifestModel bundle) {
     return nodes().stream().filter(KafkaNode::isBroker).toList();
   }
 
-  Optional<K8sObject> object(String kind, String name) {
+  Optional<K8sObject> findObject(String kind, String name) {
     return bundle.set().find(kind, "", name);
   }
 
@@ -83,7 +85,7 @@ public record CommittedManifests(ManifestModel bundle) {
     if (bundle.clusters().isEmpty()) {
       return directory();
     }
-    K8sObject first = kafka().get(0).object();
+    K8sObject first = selectKafkaResources().get(0).object();
     String label = first.labels().getOrDefault(KafkaCluster.LABEL, "");
     return label.isEmpty() || first.namespace().isEmpty()
         ? bundle.clusters().get(0).name()
@@ -96,21 +98,23 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns the workloads that run Kafka, or all workloads if none is recognized as Kafka. */
-  List<Workload> kafka() {
+  List<Workload> selectKafkaResources() {
     return bundle.nodes().isEmpty() ? bundle.workloads() : bundle.kafkaWorkloads();
   }
 
   /** Returns the pods that run Kafka. */
-  List<PodState> kafka(List<PodState> pods) {
+  List<PodState> selectKafkaResources(List<PodState> pods) {
     return pods.stream()
-        .filter(pod -> kafka().stream().anyMatch(each -> pod.isOwnedBy(each.object())))
+        .filter(
+            pod -> selectKafkaResources().stream().anyMatch(each -> pod.isOwnedBy(each.object())))
         .toList();
   }
 
   /** Returns the Deployments that do not run Kafka, such as an exporter. */
   List<Workload> otherDeployments() {
     return bundle.workloads().stream()
-        .filter(each -> each.object().is("Deployment") && !kafka().contains(each))
+        .filter(
+            each -> each.object().is("Deployment") && !selectKafkaResources().contains(each))
         .toList();
   }
 
@@ -128,7 +132,7 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns whether the manifests contain an object of the given kind. */
-  boolean has(String kind) {
+  boolean hasKind(String kind) {
     return !bundle.set().ofKind(kind).isEmpty();
   }
 
@@ -195,9 +199,9 @@ public record CommittedManifests(ManifestModel bundle) {
    * Returns the command that runs a Kafka CLI tool. For generated manifests, the command runs the
    * tool in a broker pod.
    */
-  String tool(String name, String verb, String arguments) {
+  String toolCommand(String name, String verb, String arguments) {
     return isGenerated() && !brokers().isEmpty()
-        ? ToolCommands.of(bundle, brokers().get(0)).run(name, verb, arguments)
+        ? ToolCommands.of(bundle, brokers().get(0)).buildCommandLine(name, verb, arguments)
         : (name + " " + verb).strip() + " " + arguments;
   }
 
@@ -211,7 +215,7 @@ public record CommittedManifests(ManifestModel bundle) {
    * Returns the text of {@link #APPLY_EDIT} with additional options for the {@code generate} goal.
    * Each option must start with a space.
    */
-  static String applyEdit(String options) {
+  static String applyEditAdvice(String options) {
     return " in kafka.yaml, run mvn kafka-k3s:generate" + options + ", commit and apply";
   }
 

@@ -34,7 +34,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
       return terminated instanceof YamlMap map
           ? Optional.of(new Termination(
               map.textAt("reason"),
-              Digits.number(map.textAt("exitCode"), 4),
+              Digits.parseOrMinusOne(map.textAt("exitCode"), 4),
               map.textAt("message"),
               Times.of(map.textAt("startedAt")),
               Times.of(map.textAt("finishedAt"))))
@@ -56,7 +56,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
    */
   boolean isDone() {
     return isInit
-        ? terminated().map(end -> end.exitCode() == 0).orElse(isSidecar && hasStarted())
+        ? currentTermination().map(end -> end.exitCode() == 0).orElse(isSidecar && hasStarted())
         : node.textAt("ready").equals("true");
   }
 
@@ -67,7 +67,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
 
   /** Returns whether the container is waiting for its first start without any failure so far. */
   boolean isBeingSetUp() {
-    return waitingFor().equals("PodInitializing") || waitingFor().equals("ContainerCreating");
+    return waitingReason().equals("PodInitializing") || waitingReason().equals("ContainerCreating");
   }
 
   /**
@@ -77,15 +77,15 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
     return !isDone()
         && (failure().isPresent()
             ? runningSince().isEmpty() || restarts() >= MANY_RESTARTS
-            : !waitingFor().isEmpty() && !isBeingSetUp());
+            : !waitingReason().isEmpty() && !isBeingSetUp());
   }
 
   int restarts() {
-    return Math.max(0, Digits.number(node.textAt("restartCount"), 9));
+    return Math.max(0, Digits.parseOrMinusOne(node.textAt("restartCount"), 9));
   }
 
   /** Returns the reason of the {@code waiting} state, or an empty string in any other state. */
-  String waitingFor() {
+  String waitingReason() {
     return node.textAt("state", "waiting", "reason");
   }
 
@@ -97,11 +97,11 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
     return Times.of(node.textAt("state", "running", "startedAt"));
   }
 
-  Optional<Termination> terminated() {
+  Optional<Termination> currentTermination() {
     return Termination.of(node.at("state", "terminated"));
   }
 
-  Optional<Termination> lastTerminated() {
+  Optional<Termination> lastTermination() {
     return Termination.of(node.at("lastState", "terminated"));
   }
 
@@ -111,7 +111,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
    * killer can kill at any time.
    */
   boolean hasOutlivedFailure(Instant now) {
-    return lastTerminated()
+    return lastTermination()
         .filter(end -> end.exitCode() < 128 && end.start().isPresent())
         .flatMap(end -> end.time().map(time -> Duration.between(end.start().get(), time)))
         .flatMap(life -> runningSince().map(since -> since.plus(life).plus(life.dividedBy(2))))
@@ -121,6 +121,6 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
 
   /** Returns the current or last failure. */
   Optional<Termination> failure() {
-    return terminated().or(this::lastTerminated).filter(Termination::isFailure);
+    return currentTermination().or(this::lastTermination).filter(Termination::isFailure);
   }
 }

@@ -41,7 +41,7 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   }
 
   /** Returns a notice if CoreDNS has only one replica, which is a single point of failure. */
-  Optional<String> notice() {
+  Optional<String> singleReplicaNotice() {
     return pods.size() == 1
         ? Optional.of("1 replica on " + pods.get(0).node()
             + "; while that node is down, clients cannot connect (docs/running.md)")
@@ -53,7 +53,8 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
    *
    * @param words resolves the {@code {placeholders}} in {@code errors.yaml}
    */
-  Optional<Problem> problem(KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> words) {
+  Optional<Problem> diagnoseDns(
+      KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> words) {
     boolean isAvailable =
         !isKnown || pods.stream().anyMatch(pod -> pod.isReady() && isUp(nodes, pod.node()));
     if (isAvailable || kafka.names() == DnsState.RESOLVED) {

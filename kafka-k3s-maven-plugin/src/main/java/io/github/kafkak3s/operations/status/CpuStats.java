@@ -29,15 +29,15 @@ record CpuStats(int processors, double load, double waiting, double throttled) {
     if (!numbers.matches()) {
       return Optional.empty();
     }
-    double periods = number(numbers.group(4));
+    double periods = parseDoubleOrZero(numbers.group(4));
     return Optional.of(new CpuStats(
         Integer.parseInt(numbers.group(1)),
-        number(numbers.group(2)),
-        number(numbers.group(3)),
-        periods == 0 ? 0 : 100 * number(numbers.group(5)) / periods));
+        parseDoubleOrZero(numbers.group(2)),
+        parseDoubleOrZero(numbers.group(3)),
+        periods == 0 ? 0 : 100 * parseDoubleOrZero(numbers.group(5)) / periods));
   }
 
-  private static double number(String text) {
+  private static double parseDoubleOrZero(String text) {
     return text == null ? 0 : Double.parseDouble(text);
   }
 

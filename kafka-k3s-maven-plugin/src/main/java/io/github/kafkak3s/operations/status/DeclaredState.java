@@ -52,32 +52,34 @@ record DeclaredState(
         .collect(Collectors.groupingBy(tokens -> tokens.get(0)));
     Map<String, Topic> topics = new TreeMap<>();
     Map<String, Integer> factors = new HashMap<>();
-    lines.getOrDefault("topic", List.of()).forEach(line -> topics.put(line.get(1), topic(line)));
+    lines
+        .getOrDefault("topic", List.of())
+        .forEach(line -> topics.put(line.get(1), parseTopic(line)));
     Stream.concat(
-            lines.getOrDefault("replicate", List.of()).stream().map(DeclaredState::topic),
+            lines.getOrDefault("replicate", List.of()).stream().map(DeclaredState::parseTopic),
             topics.values().stream())
         .filter(topic -> topic.factor() > 0)
         .forEach(topic -> factors.put(topic.name(), topic.factor()));
     return new DeclaredState(
         topics,
         factors,
-        names(lines, "shrink").collect(Collectors.toSet()),
-        ids(lines, "added"),
-        ids(lines, "drain"),
-        ids(lines, "removed"));
+        parseNames(lines, "shrink").collect(Collectors.toSet()),
+        parseBrokerIds(lines, "added"),
+        parseBrokerIds(lines, "drain"),
+        parseBrokerIds(lines, "removed"));
   }
 
-  private static Topic topic(List<String> tokens) {
+  private static Topic parseTopic(List<String> tokens) {
     List<String> rest = tokens.subList(2, tokens.size());
-    Map<String, String> config = settings(rest);
-    int partitions = Digits.number(config.getOrDefault(PARTITIONS, ""), 9);
-    int factor = Digits.number(config.getOrDefault(REPLICAS, ""), 4);
+    Map<String, String> config = parseSettings(rest);
+    int partitions = Digits.parseOrMinusOne(config.getOrDefault(PARTITIONS, ""), 9);
+    int factor = Digits.parseOrMinusOne(config.getOrDefault(REPLICAS, ""), 4);
     config.keySet().removeAll(Set.of(PARTITIONS, REPLICAS));
     return new Topic(tokens.get(1), rest.contains("absent"), partitions, factor, config);
   }
 
   /** Returns a new sorted map of the tokens that have the form {@code name=value}. */
-  static Map<String, String> settings(List<String> tokens) {
+  static Map<String, String> parseSettings(List<String> tokens) {
     Map<String, String> settings = new TreeMap<>();
     for (String token : tokens) {
       int equals = token.indexOf('=');
@@ -88,13 +90,13 @@ record DeclaredState(
     return settings;
   }
 
-  private static Stream<String> names(Map<String, List<List<String>>> lines, String kind) {
+  private static Stream<String> parseNames(Map<String, List<List<String>>> lines, String kind) {
     return lines.getOrDefault(kind, List.of()).stream().map(tokens -> tokens.get(1));
   }
 
-  private static Set<Integer> ids(Map<String, List<List<String>>> lines, String kind) {
-    return names(lines, kind)
-        .map(id -> Digits.number(id, 9))
+  private static Set<Integer> parseBrokerIds(Map<String, List<List<String>>> lines, String kind) {
+    return parseNames(lines, kind)
+        .map(id -> Digits.parseOrMinusOne(id, 9))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -103,7 +105,7 @@ record DeclaredState(
     int declared = factors.getOrDefault(partition.topic(), factors.getOrDefault("*", 0));
     return declared > 0 && shrinking.contains(partition.topic())
         ? declared
-        : Math.max(declared, partition.target().size());
+        : Math.max(declared, partition.targetReplicas().size());
   }
 
   /** Returns whether the provisioner moves all replicas off a broker. */

@@ -29,9 +29,11 @@ final class Diagnosis {
 
   /** Returns the problems, with causes ordered before their consequences. */
   List<Problem> problems() {
-    found.add(new MissingPodProblems(context).ofNamespace().or(this::notDeployed));
+    found.add(new MissingPodProblems(context)
+        .diagnoseTerminatingNamespace()
+        .or(this::diagnoseNotDeployed));
     boolean isGone = !found.all().isEmpty();
-    found.addAll(new FinalizerProblems(context).all());
+    found.addAll(new FinalizerProblems(context).findProblems());
     if (isGone) {
       return found.all();
     }
@@ -39,40 +41,41 @@ final class Diagnosis {
     KafkaProblems problems =
         new KafkaProblems(context, kafka, differences, context.controllers(), ofMoves);
     NetworkProblems network = new NetworkProblems(context);
-    List<Problem> certificates = new CertificateProblems(context).all();
-    List<Problem> busy = new BusyNodeProblems(context, kafka).all();
-    found.addAll(new NodeProblems(context, kafka).all());
+    List<Problem> certificates = new CertificateProblems(context).findProblems();
+    List<Problem> busy = new BusyNodeProblems(context, kafka).findProblems();
+    found.addAll(new NodeProblems(context, kafka).findProblems());
     found.add(context.dnsProblem());
-    found.add(network.blocking());
+    found.add(network.diagnoseBlockingPolicy());
     found.addAll(certificates.stream().filter(Problem::isError).toList());
     found.add(problems.clientConnectionProblem().filter(each -> !found.hasRule(each.rule())));
-    found.add(problems.missingVoters());
-    found.add(problems.lostDisks());
-    addPods(problems.joining(), !busy.isEmpty());
-    List<Problem> effects = new ArrayList<>(network.unreachable().stream().toList());
-    effects.addAll(problems.warnings());
+    found.add(problems.diagnoseMissingVoters());
+    found.add(problems.diagnoseLostDisks());
+    addPodProblems(problems.podsJoiningQuorum(), !busy.isEmpty());
+    List<Problem> effects =
+        new ArrayList<>(network.diagnoseUnreachablePeers().stream().toList());
+    effects.addAll(problems.diagnoseRepeatedWarnings());
     effects.forEach(each -> found.addConsequences(List.of(each)));
-    List<Problem> ofKafka = problems.all(found.starting());
+    List<Problem> ofKafka = problems.findProblems(found.startingPods());
     ofKafka.stream().filter(Problem::isError).forEach(effects::add);
     found.addAll(ofKafka);
     found.addConsequences(problems.outOfSyncBrokers());
-    addProvisioning(ofMoves);
+    addProvisioningProblems(ofMoves);
     found.addAll(backups.problems());
     if (context.pods().stream().anyMatch(PodState::isServing)) {
       found.addAll(network.blockedClients());
-      found.addAll(new ClientProblems(context).all());
+      found.addAll(new ClientProblems(context).findProblems());
     }
-    found.addAbove(
+    found.addCausesBeforeEffects(
         each -> effects.contains(each) || each.rule().equals(ProcessProblems.KILLED_BY_PROBE),
         busy);
-    found.addConsequences(problems.slow());
+    found.addConsequences(problems.diagnoseSlowResponse());
     List<Workload> companions = context.committed().otherDeployments();
     Stream<PodState> theirPods =
         companions.stream().flatMap(each -> context.live().podsOf(each.object()).stream());
-    found.addConsequences(
-        Stream.concat(missing(companions).stream(), theirPods.flatMap(this::ofPod))
-            .map(each -> each.isError() ? each.withSeverity(Severity.WARNING) : each)
-            .toList());
+    found.addConsequences(Stream.concat(
+            diagnoseMissingPods(companions).stream(), theirPods.flatMap(this::diagnosePod))
+        .map(each -> each.isError() ? each.withSeverity(Severity.WARNING) : each)
+        .toList());
     found.addAll(certificates.stream()
         .filter(each -> !found.hasRule(each.rule()) && !each.isError())
         .toList());
@@ -103,19 +106,19 @@ final class Diagnosis {
    * @param joining the pods that are waiting to join a quorum that is scaling up
    * @param isBusy whether CPU starvation already explains probe timeouts
    */
-  private void addPods(List<String> joining, boolean isBusy) {
+  private void addPodProblems(List<String> joining, boolean isBusy) {
     StaleRevisions revisions = new StaleRevisions(context);
     DriftProblems drift = new DriftProblems(context, differences);
-    found.addAll(missing(context.committed().kafka()));
+    found.addAll(diagnoseMissingPods(context.committed().selectKafkaResources()));
     // Terminating pods come first, because the other pods may be waiting for their replacement.
     List<Problem> failing = context.pods().stream()
         .sorted(Comparator.comparing(pod -> !pod.isTerminating()))
-        .flatMap(pod -> ofPod(pod)
+        .flatMap(pod -> diagnosePod(pod)
             .filter(each -> pod.isReady()
                 || !joining.contains(pod.name())
-                    && !found.pods(each.severity()).contains(pod.name()))
+                    && !found.podsWithProblems(each.severity()).contains(pod.name()))
             .filter(each -> !isBusy || !each.has(Trait.PROBE_TIMEOUT))
-            .map(each -> pod.isReady() ? each : revisions.of(pod, each)))
+            .map(each -> pod.isReady() ? each : revisions.withRevisionAdvice(pod, each)))
         .sorted(Comparator.comparing(Problem::severity))
         .toList();
     Optional<Problem> cause = drift.driftCausingFailures(failing);
@@ -124,19 +127,19 @@ final class Diagnosis {
         .filter(each -> cause.isEmpty() || !cause.get().pods().containsAll(each.pods()))
         .toList());
     found.addAll(new NetworkProblems(context).serviceProblems());
-    found.addAll(revisions.held());
-    found.addConsequences(revisions.inProgress());
+    found.addAll(revisions.diagnoseHeldUpdates());
+    found.addConsequences(revisions.diagnoseUpdatesInProgress());
     if (cause.isEmpty()) {
-      found.add(drift.remaining(found.all()));
+      found.add(drift.diagnoseRemainingDrift(found.all()));
     }
   }
 
   /** Adds the differences between Kafka and the state that the provisioner applies. */
-  private void addProvisioning(MoveProblems ofMoves) {
+  private void addProvisioningProblems(MoveProblems ofMoves) {
     ProvisionProblems provisioner = new ProvisionProblems(context);
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
     List<Problem> obstacles = ofMoves.obstacles();
-    found.addConsequences(provisioner.all());
+    found.addConsequences(provisioner.findProblems());
     // Until the provisioner has applied the committed topics and users, differences in Kafka are
     // expected.
     if (provisioner.hasApplied() && differences.all().stream().noneMatch(this::isOfProvisioner)) {
@@ -144,14 +147,14 @@ final class Diagnosis {
       all.addAll(topics.differences());
       all.sort(Comparator.comparing(Problem::severity));
       found.addAll(all);
-      found.addConsequences(ofMoves.progress().stream().toList());
+      found.addConsequences(ofMoves.diagnoseMoveProgress().stream().toList());
     } else {
       found.addAll(obstacles);
       if (moves.isPending() || !topics.differences().isEmpty()) {
         found.addConsequences(List.of(Causes.of(context, "not yet provisioned")));
       }
     }
-    found.addAll(topics.lostRecords());
+    found.addAll(topics.diagnoseLostRecords());
   }
 
   /**
@@ -163,19 +166,24 @@ final class Diagnosis {
         .anyMatch(each -> each.is(difference.kind()) && each.name().equals(difference.name()));
   }
 
-  private List<Problem> missing(List<Workload> workloads) {
+  private List<Problem> diagnoseMissingPods(List<Workload> workloads) {
     MissingPodProblems problems = new MissingPodProblems(context);
-    return workloads.stream().flatMap(each -> problems.of(each).stream()).toList();
+    return workloads.stream()
+        .flatMap(each -> problems.diagnoseWorkload(each).stream())
+        .toList();
   }
 
-  private Stream<Problem> ofPod(PodState pod) {
+  private Stream<Problem> diagnosePod(PodState pod) {
     PodProblems problems = new PodProblems(context);
-    return pod.isReady() ? problems.ofReady(pod).stream() : Stream.of(problems.of(pod));
+    return pod.isReady()
+        ? problems.diagnoseReadyPod(pod).stream()
+        : Stream.of(problems.diagnoseUnreadyPod(pod));
   }
 
-  private Optional<Problem> notDeployed() {
-    List<K8sObject> workloads =
-        context.committed().kafka().stream().map(Workload::object).toList();
+  private Optional<Problem> diagnoseNotDeployed() {
+    List<K8sObject> workloads = context.committed().selectKafkaResources().stream()
+        .map(Workload::object)
+        .toList();
     if (!context.pods().isEmpty()
         || workloads.stream().anyMatch(each -> !context.isMissing(each.kind(), each.name()))) {
       return Optional.empty();

@@ -58,18 +58,21 @@ record Differences(List<FieldDifference> all, boolean isManualChange, Set<String
         List<FieldDifference> found = from.apply(live.get().node());
         all.addAll(found);
         isByHand |= !found.isEmpty()
-            && applied(live.get()).map(from).filter(List::isEmpty).isPresent();
+            && lastAppliedConfiguration(live.get())
+                .map(from)
+                .filter(List::isEmpty)
+                .isPresent();
       } else if (context.isMissing(committed.kind(), committed.name())) {
-        all.add(FieldDifference.missing(committed));
+        all.add(FieldDifference.ofMissingObject(committed));
       }
     }
     OtherObjects rest = OtherObjects.of(context, others);
-    rest.missing().stream().map(FieldDifference::missing).forEach(all::add);
+    rest.missing().stream().map(FieldDifference::ofMissingObject).forEach(all::add);
     return new Differences(List.copyOf(all), isByHand, rest.unknownKinds());
   }
 
   /** Returns the last applied configuration, which only {@code kubectl apply} records. */
-  private static Optional<YamlNode> applied(K8sObject live) {
+  private static Optional<YamlNode> lastAppliedConfiguration(K8sObject live) {
     return Optional.ofNullable(live.annotations().get(APPLIED))
         .flatMap(text -> YamlReader.readOne(APPLIED, text, YamlLimits.MANIFESTS, new Findings()));
   }

@@ -22,14 +22,14 @@ record DiskDeletion(StatusContext context) {
     }
     List<String> pods =
         problem.pods().isEmpty() ? context.podNames(pod -> !pod.isServing()) : problem.pods();
-    return problem.help(problem.help() + warning(pods));
+    return problem.help(problem.help() + dataLossWarning(pods));
   }
 
   /**
    * Returns a data loss warning to append to advice that replaces the given pods' disks. Returns an
    * empty string if other brokers are known to have all records on those disks.
    */
-  String warning(List<String> pods) {
+  String dataLossWarning(List<String> pods) {
     List<String> all =
         context.committed().brokers().stream().map(KafkaNode::podName).toList();
     List<String> brokers = pods.stream().filter(all::contains).toList();
@@ -44,7 +44,7 @@ record DiskDeletion(StatusContext context) {
       return ". Kafka has not listed its partitions, so it is unknown whether other brokers have all records of "
           + Phrase.of(brokers) + ": copy a disk before you delete its PVC";
     }
-    List<Partition> only = onlyOn(brokers);
+    List<Partition> only = partitionsOnlyOn(brokers);
     return only.isEmpty()
         ? ""
         : ". No other broker has an in-sync replica of " + Phrase.of(Partition.names(only))
@@ -55,9 +55,10 @@ record DiskDeletion(StatusContext context) {
    * Returns the step that must come before deleting a pod's PVC, or empty if no risk of data loss
    * is known.
    */
-  Optional<String> obstacle(PodState pod) {
-    List<Partition> only = onlyOn(List.of(pod.name()));
-    List<Partition> single = only.stream().filter(each -> each.factor() == 1).toList();
+  Optional<String> findObstacleToDeletion(PodState pod) {
+    List<Partition> only = partitionsOnlyOn(List.of(pod.name()));
+    List<Partition> single =
+        only.stream().filter(each -> each.replicationFactor() == 1).toList();
     if (!single.isEmpty() && pod.isServing()) {
       return Optional.of("first move the only replica of " + Phrase.of(Partition.names(single))
           + " to another broker" + howToMove(pod) + ", and run this goal again");
@@ -87,11 +88,12 @@ record DiskDeletion(StatusContext context) {
   /**
    * Returns the partitions for which only brokers in the given pods are eligible to become leader.
    */
-  private List<Partition> onlyOn(List<String> pods) {
+  private List<Partition> partitionsOnlyOn(List<String> pods) {
     List<Integer> ids =
         pods.stream().flatMap(pod -> context.committed().nodeId(pod).stream()).toList();
     return context
         .kafka()
-        .partitions(each -> !each.candidates().isEmpty() && ids.containsAll(each.candidates()));
+        .partitions(
+            each -> !each.leaderCandidates().isEmpty() && ids.containsAll(each.leaderCandidates()));
   }
 }

@@ -37,21 +37,22 @@ record DriftProblems(StatusContext context, Differences differences) {
         && differences.all().stream().noneMatch(each -> each.kind().equals("StatefulSet"));
     if (!configuration.isEmpty() && (!victims.isEmpty() || isInPart)) {
       String apply = GitOps.of(context.live())
-          .map(each -> each.sync() + ". If that fails, " + each.describe() + " shows why")
+          .map(each ->
+              each.syncCommand() + ". If that fails, " + each.describeCommand() + " shows why")
           .orElse(context.committed().applyCommand());
       Problem problem = withDifferences(
           Causes.of(context, "other ConfigMap", configuration.get(0).object(), apply),
           configuration);
       return Optional.of(
           victims.isEmpty()
-              ? problem.of(PodState.names(context.pods()))
+              ? problem.withPods(PodState.names(context.pods()))
               : victims.stream()
                   .reduce(problem, (all, each) -> all.merge(each).seen(each.what()))
                   .effect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
         .anyMatch(problem -> differences.all().stream().anyMatch(each -> each.isQuotedBy(problem)));
-    return isMentioned ? remaining(List.of()) : Optional.empty();
+    return isMentioned ? diagnoseRemainingDrift(List.of()) : Optional.empty();
   }
 
   private boolean isMounted(String map) {
@@ -63,30 +64,34 @@ record DriftProblems(StatusContext context, Differences differences) {
    * Returns why the API server would reject the committed manifests, or empty if it would accept
    * them.
    */
-  private Optional<String> rejection() {
+  private Optional<String> findAdmissionRejection() {
     return context.committed().bundle().set().ofKind("StatefulSet").stream()
         .flatMap(committed -> context.live().find(committed).stream()
             .flatMap(live ->
-                AcceptedChanges.rejection(live.annotations(), committed.annotations()).stream()))
+                AcceptedChanges.rejectionReason(live.annotations(), committed.annotations())
+                    .stream()))
         .findFirst();
   }
 
   /** Returns advice on applying manifests that the admission policy rejects. */
-  private String toApply() {
-    if (context.committed().has("ValidatingAdmissionPolicy")) {
+  private String adviceForRejectedManifests() {
+    if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
       return "if the change is intended, accept it";
     }
     // Argo CD stops retrying a commit after a few attempts, so a manual sync is needed.
     return "if the cluster is to run without the policy, delete it, then run "
-        + GitOps.of(context.live()).map(GitOps::sync).orElse(context.committed().applyCommand());
+        + GitOps.of(context.live())
+            .map(GitOps::syncCommand)
+            .orElse(context.committed().applyCommand());
   }
 
   /** Returns the drift that the reported problems do not already mention. */
-  Optional<Problem> remaining(List<Problem> reported) {
-    Optional<String> rejection = rejection();
+  Optional<Problem> diagnoseRemainingDrift(List<Problem> reported) {
+    Optional<String> rejection = findAdmissionRejection();
     if (rejection.isPresent()) {
       return Optional.of(withDifferences(
-          Causes.of(context, "rejected manifests", rejection.get(), toApply()), differences.all()));
+          Causes.of(context, "rejected manifests", rejection.get(), adviceForRejectedManifests()),
+          differences.all()));
     }
     List<FieldDifference> immutable =
         differences.all().stream().filter(FieldDifference::isImmutable).toList();
@@ -94,7 +99,8 @@ record DriftProblems(StatusContext context, Differences differences) {
       String workloads =
           immutable.stream().map(FieldDifference::name).distinct().collect(Collectors.joining(" "));
       return Optional.of(withDifferences(
-          Causes.of(context, "immutable field", first(immutable), workloads), immutable));
+          Causes.of(context, "immutable field", describeMainDifference(immutable), workloads),
+          immutable));
     }
     List<FieldDifference> remaining = differences.all().stream()
         .filter(each -> reported.stream().noneMatch(problem -> problem.explains(each)))
@@ -106,16 +112,19 @@ record DriftProblems(StatusContext context, Differences differences) {
         ? "kafka.yaml, run generate and commit"
         : context.committed().directory();
     Problem problem = differences.isManualChange()
-        ? Causes.of(context, "changed by hand", first(remaining), keep)
+        ? Causes.of(context, "changed by hand", describeMainDifference(remaining), keep)
         : GitOps.of(context.live())
             .map(each -> Causes.of(
-                context, "drift with GitOps", first(remaining), each.troubleshootingHint()))
-            .orElseGet(() -> Causes.of(context, "drift", first(remaining)));
+                context,
+                "drift with GitOps",
+                describeMainDifference(remaining),
+                each.troubleshootingHint()))
+            .orElseGet(() -> Causes.of(context, "drift", describeMainDifference(remaining)));
     return Optional.of(withDifferences(problem, remaining));
   }
 
   /** Describes the most important difference, preferring the replica count. */
-  private static String first(List<FieldDifference> differences) {
+  private static String describeMainDifference(List<FieldDifference> differences) {
     FieldDifference first = differences.stream()
         .filter(each -> each.field().equals("replicas"))
         .findFirst()

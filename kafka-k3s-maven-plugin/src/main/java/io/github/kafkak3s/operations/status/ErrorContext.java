@@ -54,25 +54,25 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "image" -> image();
       case "node" -> context.nodeOf(pod).orElse("<node>");
       case "Node" -> context.nodeOf(pod).map("Node "::concat).orElse("The node");
-      case "delete" -> new PodDeletion(context).deleteFirstSafe(List.of(pod));
-      case "wipe" -> new PodDeletion(context).deleteWithDisk(pod);
+      case "delete" -> new PodDeletion(context).safeDeletionAdvice(List.of(pod));
+      case "wipe" -> new PodDeletion(context).diskReplacementAdvice(pod);
       case "replicas" -> context.committed().owner(pod).map(Workload::replicas).orElse(1) + "";
-      case "sizes" -> sizes(argument);
-      case "other" -> otherReason(message);
-      case "option" -> option(argument);
-      case "credentials" -> credentials();
-      case "secret" -> secretKeys();
-      case "cordoned" -> cordoned().isEmpty() ? "<node>" : String.join(" ", cordoned());
-      case "cordonedSubject" -> Placeholders.subject(cordoned(), "is", "are");
-      case "file" -> fileOnNode(argument);
+      case "sizes" -> describeRequestAndCapacity(argument);
+      case "other" -> extractNonAffinityReason(message);
+      case "option" -> describeSettingContaining(argument);
+      case "credentials" -> registryCredentialsAdvice();
+      case "secret" -> describeSecretKeys();
+      case "cordoned" -> cordonedNodes().isEmpty() ? "<node>" : String.join(" ", cordonedNodes());
+      case "cordonedSubject" -> Placeholders.nodesWithVerb(cordonedNodes(), "is", "are");
+      case "file" -> describeFileOnNode(argument);
       default -> context.placeholderValue(word);
     };
   }
 
   /** Returns the cordoned Kubernetes nodes that the pod's volume allows it to run on. */
-  private List<String> cordoned() {
+  private List<String> cordonedNodes() {
     Optional<String> own = context.nodeOf(pod);
-    return context.nodes().cordoned().stream()
+    return context.nodes().cordonedNodeNames().stream()
         .filter(node -> own.orElse(node).equals(node))
         .toList();
   }
@@ -81,7 +81,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    * Describes where a container's file is stored on the Kubernetes node. Users need that path
    * because {@code kubectl exec} works only in a running container.
    */
-  private String fileOnNode(String file) {
+  private String describeFileOnNode(String file) {
     String node = context.nodeOf(pod).map("node "::concat).orElse("its node");
     List<Container.Mount> mounts = context
         .committed()
@@ -112,7 +112,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    * Returns the name of the committed setting that contains a value, in parentheses, or an empty
    * string.
    */
-  private String option(String value) {
+  private String describeSettingContaining(String value) {
     return context.committed().nodes().stream()
         .flatMap(node -> node.declared().all().stream())
         .filter(fact -> fact.raw().contains(value))
@@ -126,7 +126,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    * Extracts the scheduler's reason for rejecting the Kubernetes node that has the pod's volume.
    * Ignores the volume affinity conflicts on other nodes.
    */
-  private static String otherReason(String message) {
+  private static String extractNonAffinityReason(String message) {
     return Stream.of(message.replaceFirst(".* nodes are available: ", "").split(", "))
         .filter(each -> !VOLUME_AFFINITY_CONFLICT.matcher(each).find())
         .map(each -> " (" + each.replaceFirst("^[0-9]+ (node\\(s\\) )?", "") + ")")
@@ -135,7 +135,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   }
 
   /** Describes the Secret keys that Kafka reads, either through a config provider or as files. */
-  private String secretKeys() {
+  private String describeSecretKeys() {
     Map<String, Set<String>> keys = new TreeMap<>();
     List<YamlNode> volumes = pod.object().node().itemsAt("spec", "volumes");
     context.committed().node(pod.name()).ifPresent(node -> {
@@ -153,32 +153,32 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     });
     return keys.entrySet().stream()
         .map(each -> ": Kafka reads " + Phrase.of(List.copyOf(each.getValue())) + " of Secret "
-            + each.getKey() + ", and " + context.kubectl("describe secret " + each.getKey())
+            + each.getKey() + ", and " + context.kubectlCommand("describe secret " + each.getKey())
             + " lists its keys")
         .collect(Collectors.joining());
   }
 
-  private String sizes(String resource) {
+  private String describeRequestAndCapacity(String resource) {
     Optional<Quantity> most = context.nodes().maxAllocatable(resource);
     return pod.object()
         .workload()
         .flatMap(each -> PodResources.of(each, "requests", resource))
         .flatMap(each -> Quantity.parse(each.largest().textAt())
             .map(one -> new Quantity(each.amount(), one.form())))
-        .map(wanted -> ": a pod requests " + wanted.canonical()
-            + most.map(each -> ", the largest node has " + shown(each) + " for all pods")
+        .map(wanted -> ": a pod requests " + wanted.toCanonicalForm()
+            + most.map(each -> ", the largest node has " + formatQuantity(each) + " for all pods")
                 .orElse(""))
         .orElse("");
   }
 
-  private static String shown(Quantity quantity) {
+  private static String formatQuantity(Quantity quantity) {
     return quantity.form() == Quantity.Form.BINARY
         ? quantity.mebibytes() + "Mi"
-        : quantity.canonical();
+        : quantity.toCanonicalForm();
   }
 
-  private String credentials() {
-    String create = context.kubectl("create secret docker-registry %s --docker-server=…"
+  private String registryCredentialsAdvice() {
+    String create = context.kubectlCommand("create secret docker-registry %s --docker-server=…"
         + " --docker-username=… --docker-password=…");
     List<YamlNode> secrets = pod.object().node().itemsAt("spec", "imagePullSecrets");
     if (secrets.isEmpty()) {
@@ -190,6 +190,6 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     }
     String first = secrets.get(0).textAt("name");
     return "correct the image, or create Secret " + first + " again with the right credentials: "
-        + context.kubectl("delete secret " + first) + "; " + create.formatted(first);
+        + context.kubectlCommand("delete secret " + first) + "; " + create.formatted(first);
   }
 }

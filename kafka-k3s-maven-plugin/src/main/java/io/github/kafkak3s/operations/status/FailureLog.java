@@ -114,9 +114,9 @@ final class FailureLog {
   }
 
   /** Returns the failure message with its cause, or empty if the log shows no failure. */
-  Optional<String> reason() {
+  Optional<String> findFailureReason() {
     for (String sign : FATAL) {
-      Optional<Integer> fatal = first(line -> line.contains(sign));
+      Optional<Integer> fatal = indexOfFirstLine(line -> line.contains(sign));
       if (fatal.isPresent()) {
         return fatal.map(this::errorAt);
       }
@@ -124,10 +124,12 @@ final class FailureLog {
     Predicate<String> isPlainError = line -> !ENTRY.matcher(line).matches()
         && (EXCEPTION_LINE.matcher(line).matches()
             || STARTUP_ERROR.matcher(line).find());
-    return first(line -> level(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
+    return indexOfFirstLine(
+            line -> parseLogLevel(line).matches("ERROR|FATAL") && !line.contains(SLOW_EVENT))
         .map(this::errorAt)
-        .or(() -> first(line -> GENERIC_JVM_ERROR.matcher(line).find()).map(this::jvmStartupCause))
-        .or(() -> first(isPlainError).map(this::errorAt));
+        .or(() -> indexOfFirstLine(line -> GENERIC_JVM_ERROR.matcher(line).find())
+            .map(this::jvmStartupCause))
+        .or(() -> indexOfFirstLine(isPlainError).map(this::errorAt));
   }
 
   /** Returns the actual cause printed next to a generic JVM startup error. */
@@ -141,7 +143,7 @@ final class FailureLog {
     return hint.startsWith("Did you mean") ? cause + ". " + hint : cause;
   }
 
-  private Optional<Integer> first(Predicate<String> wanted) {
+  private Optional<Integer> indexOfFirstLine(Predicate<String> wanted) {
     return lines.stream().filter(wanted).findFirst().map(lines::indexOf);
   }
 
@@ -153,19 +155,19 @@ final class FailureLog {
         .filter(line -> line.startsWith("Caused by: "))
         .reduce((before, last) -> last)
         .or(() -> thrown.stream().findFirst())
-        .map(FailureLog::message);
+        .map(FailureLog::parseExceptionMessage);
   }
 
   /** Returns the voter ids that the Kafka node last logged. */
   List<Integer> voters() {
-    return last(VOTERS).stream()
+    return lastMatchOf(VOTERS).stream()
         .flatMap(voters -> Stream.of(voters.split(", ?")))
-        .map(id -> Digits.number(id, 9))
+        .map(id -> Digits.parseOrMinusOne(id, 9))
         .toList();
   }
 
   /** Returns the pattern matches in lines logged after the given time. */
-  Stream<Line> since(Instant start, Pattern pattern) {
+  Stream<Line> matchesSince(Instant start, Pattern pattern) {
     return lines.stream()
         .flatMap(line -> time(line).filter(start::isBefore).stream()
             .flatMap(time -> pattern.matcher(line).results().map(found -> new Line(time, found))));
@@ -176,7 +178,7 @@ final class FailureLog {
    * majority.
    */
   boolean isLeader() {
-    return last(TRANSITION).filter(state -> state.equals("Leader")).isPresent();
+    return lastMatchOf(TRANSITION).filter(state -> state.equals("Leader")).isPresent();
   }
 
   /**
@@ -184,18 +186,18 @@ final class FailureLog {
    * certificate.
    */
   boolean hasReachedQuorum() {
-    return last(TRANSITION).isPresent();
+    return lastMatchOf(TRANSITION).isPresent();
   }
 
   /** Returns how many elections the Kafka node has started since the given time. */
-  long elections(Instant start) {
-    return since(start, TRANSITION)
+  long countElectionsSince(Instant start) {
+    return matchesSince(start, TRANSITION)
         .filter(line -> line.found().group(1).matches("(Prospective|Candidate)State"))
         .count();
   }
 
   /** Returns group 1 of the last match of a pattern. */
-  private Optional<String> last(Pattern pattern) {
+  private Optional<String> lastMatchOf(Pattern pattern) {
     return lines.stream()
         .flatMap(line -> pattern.matcher(line).results())
         .reduce((before, last) -> last)
@@ -224,7 +226,7 @@ final class FailureLog {
   }
 
   /** Returns the level of a log entry, or an empty string if the line does not start an entry. */
-  private static String level(String line) {
+  private static String parseLogLevel(String line) {
     Matcher entry = ENTRY.matcher(line);
     return entry.matches() ? entry.group(1) : "";
   }
@@ -244,7 +246,7 @@ final class FailureLog {
   }
 
   /** Returns when Kafka finished starting, assuming that it logs in UTC. */
-  Optional<Instant> started() {
+  Optional<Instant> startTime() {
     return startLine().flatMap(FailureLog::time);
   }
 
@@ -271,7 +273,7 @@ final class FailureLog {
     // Prefer the innermost Kafka exception, because wrappers and JDK exceptions are less specific.
     String ofKafka = "";
     if (EXCEPTION_LINE.matcher(lines.get(start)).matches()) {
-      thrown.add(message(lines.get(start)));
+      thrown.add(parseExceptionMessage(lines.get(start)));
     }
     for (int i = start + 1; i < lines.size(); i++) {
       String line = lines.get(i);
@@ -279,8 +281,8 @@ final class FailureLog {
         break;
       }
       if (EXCEPTION_LINE.matcher(line).matches()) {
-        thrown.add(message(line));
-        ofKafka = KAFKA_EXCEPTION.matcher(line).lookingAt() ? message(line) : ofKafka;
+        thrown.add(parseExceptionMessage(line));
+        ofKafka = KAFKA_EXCEPTION.matcher(line).lookingAt() ? parseExceptionMessage(line) : ofKafka;
       }
     }
     if (thrown.isEmpty()) {
@@ -297,7 +299,7 @@ final class FailureLog {
   /**
    * Returns the message of an exception, prefixed with its class name unless the class is generic.
    */
-  private static String message(String line) {
+  private static String parseExceptionMessage(String line) {
     Matcher thrown = EXCEPTION_LINE.matcher(line);
     if (!thrown.matches()) {
       return line.strip();
@@ -317,7 +319,7 @@ final class FailureLog {
   }
 
   /** Returns the last message about a cluster id or node id conflict. */
-  Optional<String> conflict() {
+  Optional<String> findIdConflict() {
     List<String> rejected =
         lines.stream().filter(line -> line.contains(REJECTED_REGISTRATION)).toList();
     return Stream.concat(
@@ -342,7 +344,7 @@ final class FailureLog {
         .reduce((before, after) -> after)
         .orElse(Instant.MAX);
     for (int i = Math.max(0, lines.size() - RECENT_LINES); i < lines.size(); i++) {
-      String level = level(lines.get(i));
+      String level = parseLogLevel(lines.get(i));
       if (!level.isEmpty()
           && (!level.matches("INFO|DEBUG|TRACE")
               || CONFLICT.matcher(lines.get(i)).find())) {

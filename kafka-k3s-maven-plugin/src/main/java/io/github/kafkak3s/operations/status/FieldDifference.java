@@ -12,7 +12,7 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
  * @param committed the committed value; empty if it is long or may be secret
  */
 record FieldDifference(String kind, String name, String field, String live, String committed) {
-  static FieldDifference missing(K8sObject object) {
+  static FieldDifference ofMissingObject(K8sObject object) {
     return new FieldDifference(object.kind(), object.name(), "", "", "");
   }
 

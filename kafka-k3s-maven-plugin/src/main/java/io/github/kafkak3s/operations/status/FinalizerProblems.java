@@ -15,12 +15,12 @@ record FinalizerProblems(StatusContext context) {
   private static final Set<String> BUILT_IN_FINALIZERS =
       Set.of("kubernetes.io/pvc-protection", "foregroundDeletion", "orphan");
 
-  List<Problem> all() {
+  List<Problem> findProblems() {
     return Stream.concat(
             context.live().all().stream().filter(this::belongsToCluster),
             context.namespace().stream())
         .filter(PodState::isDeleted)
-        .flatMap(object -> of(object).stream())
+        .flatMap(object -> diagnoseStuckObject(object).stream())
         .toList();
   }
 
@@ -30,14 +30,14 @@ record FinalizerProblems(StatusContext context) {
    */
   private boolean belongsToCluster(K8sObject object) {
     if (!object.is("Pod") && !object.is("PersistentVolumeClaim")) {
-      return context.committed().object(object.kind(), object.name()).isPresent();
+      return context.committed().findObject(object.kind(), object.name()).isPresent();
     }
-    List<String> running = context.podNames(pod -> pod.running().isPresent());
-    return owner(object).filter(name -> !running.contains(name)).isPresent();
+    List<String> running = context.podNames(pod -> pod.runningContainer().isPresent());
+    return findBlockedPod(object).filter(name -> !running.contains(name)).isPresent();
   }
 
   /** Returns the pod that cannot be recreated until the object is gone. */
-  private Optional<String> owner(K8sObject object) {
+  private Optional<String> findBlockedPod(K8sObject object) {
     String claim = object.is("PersistentVolumeClaim") ? ".+-" : "";
     return context.committed().nodes().stream()
         .map(KafkaNode::podName)
@@ -45,7 +45,7 @@ record FinalizerProblems(StatusContext context) {
         .findFirst();
   }
 
-  private Optional<Problem> of(K8sObject object) {
+  private Optional<Problem> diagnoseStuckObject(K8sObject object) {
     String kind = object.kind().toLowerCase(Locale.ROOT);
     String loss =
         object.is("PersistentVolumeClaim") ? ", which deletes the records on the disk" : "";
@@ -54,7 +54,7 @@ record FinalizerProblems(StatusContext context) {
         .findFirst()
         .map(finalizer -> Causes.of(
                 context, "finalizer", object.kind(), object.name(), finalizer, loss, kind)
-            .of(owner(object).stream().toList()))
+            .withPods(findBlockedPod(object).stream().toList()))
         .map(problem ->
             object.is("PersistentVolumeClaim") ? problem.with(Trait.REPLACES_DISK) : problem);
   }

@@ -46,17 +46,17 @@ record GitOps(boolean isFlux, String namespace, String name) {
 
   /** Returns advice for finding out why a commit was not applied. */
   String troubleshootingHint() {
-    return "why " + (isFlux ? "Flux" : "Argo CD") + " has not applied it: " + describe();
+    return "why " + (isFlux ? "Flux" : "Argo CD") + " has not applied it: " + describeCommand();
   }
 
   /** Returns the command that shows the errors of the Application or Kustomization. */
-  String describe() {
+  String describeCommand() {
     return "kubectl -n " + namespace + " describe " + (isFlux ? "kustomization " : "application ")
         + name;
   }
 
   /** Returns the command that syncs the latest commit immediately. */
-  String sync() {
+  String syncCommand() {
     return isFlux
         ? "flux -n " + namespace + " reconcile kustomization " + name + " --with-source"
         : "argocd app sync " + (namespace.equals(ARGO_CD_NAMESPACE) ? "" : namespace + "/") + name;

@@ -18,9 +18,9 @@ record IssuanceProblems(StatusContext context) {
   /**
    * Returns the reason why the Secret of a committed Certificate does not exist, if it is known.
    */
-  Optional<Problem> ofMissingSecret(K8sObject committed) {
+  Optional<Problem> diagnoseMissingSecret(K8sObject committed) {
     String name = committed.name();
-    QueryResult answer = context.queries().issuance();
+    QueryResult answer = context.queries().certificateRequestsAndIssuers();
     if (answer.isUnknownKind()) {
       return Optional.of(Causes.of(context, "no cert-manager", name));
     }
@@ -33,15 +33,15 @@ record IssuanceProblems(StatusContext context) {
           ? Optional.empty()
           : Optional.of(Causes.of(context, "not applied", "Certificate", name, committed.file()));
     }
-    return cause(live.get(), answer);
+    return findCause(live.get(), answer);
   }
 
   /** Returns the reason why a Certificate that is due is not issued, if it is known. */
-  Optional<Problem> ofDue(K8sObject certificate) {
-    return cause(certificate, context.queries().issuance());
+  Optional<Problem> diagnoseDueCertificate(K8sObject certificate) {
+    return findCause(certificate, context.queries().certificateRequestsAndIssuers());
   }
 
-  private Optional<Problem> cause(K8sObject certificate, QueryResult answer) {
+  private Optional<Problem> findCause(K8sObject certificate, QueryResult answer) {
     // A running cert-manager sets the Issuing condition within seconds when a certificate is
     // missing or due for renewal.
     if (PodState.condition(certificate, "Issuing").isEmpty()) {
@@ -49,12 +49,12 @@ record IssuanceProblems(StatusContext context) {
           ? Optional.empty()
           : Optional.of(Causes.of(context, "cert-manager down", certificate.name()));
     }
-    List<K8sObject> objects = objects(answer);
-    return ofIssuer(certificate, objects, answer.error().isEmpty() && !answer.isEmpty())
-        .or(() -> ofRequest(certificate, objects));
+    List<K8sObject> objects = parseObjects(answer);
+    return diagnoseIssuer(certificate, objects, answer.error().isEmpty() && !answer.isEmpty())
+        .or(() -> diagnoseRequest(certificate, objects));
   }
 
-  private Optional<Problem> ofIssuer(
+  private Optional<Problem> diagnoseIssuer(
       K8sObject certificate, List<K8sObject> objects, boolean isComplete) {
     IssuerReference reference = IssuerReference.of(certificate);
     Optional<K8sObject> issuer = reference.findIn(objects);
@@ -65,14 +65,14 @@ record IssuanceProblems(StatusContext context) {
           : Optional.empty();
     }
     return issuer
-        .filter(each -> !PodState.is(each, "Ready"))
+        .filter(each -> !PodState.isConditionTrue(each, "Ready"))
         .map(each -> Causes.of(
                 context, "issuer not ready", each.kind(), each.name(), certificate.name())
             .seen(PodState.conditionMessage(each, "Ready").orElse("")));
   }
 
   /** Reports the newest request of a Certificate if it is denied, failed or still pending. */
-  private Optional<Problem> ofRequest(K8sObject certificate, List<K8sObject> objects) {
+  private Optional<Problem> diagnoseRequest(K8sObject certificate, List<K8sObject> objects) {
     return objects.stream()
         .filter(each -> each.is("CertificateRequest"))
         .filter(each -> each.node()
@@ -80,14 +80,14 @@ record IssuanceProblems(StatusContext context) {
             .equals(certificate.name()))
         .max(Comparator.comparing(
             each -> Times.of(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
-        .filter(request -> !PodState.is(request, "Ready"))
+        .filter(request -> !PodState.isConditionTrue(request, "Ready"))
         .map(request -> Causes.of(context, causeOf(request), request.name(), certificate.name())
             .seen(Stream.of("Denied", "Ready")
                 .flatMap(type -> PodState.conditionMessage(request, type).stream())));
   }
 
   private static String causeOf(K8sObject request) {
-    if (!PodState.is(request, "Approved")) {
+    if (!PodState.isConditionTrue(request, "Approved")) {
       return "request not approved";
     }
     Optional<YamlNode> ready = PodState.condition(request, "Ready");
@@ -96,7 +96,7 @@ record IssuanceProblems(StatusContext context) {
         : "request pending";
   }
 
-  private static List<K8sObject> objects(QueryResult answer) {
+  private static List<K8sObject> parseObjects(QueryResult answer) {
     try {
       return LiveObjects.read("the answer for the issuers", answer.text()).all();
     } catch (ClusterUnreachableException e) {

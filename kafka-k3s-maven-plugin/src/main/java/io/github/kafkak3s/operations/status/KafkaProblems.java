@@ -32,14 +32,14 @@ record KafkaProblems(
             .filter(PodState::isServing)
             .findFirst()
             .map(pod -> new ProcessProblems(context)
-                .explained(pod, "", kafka.clientError(), effect, "logs "));
+                .explainLogMessage(pod, "", kafka.clientError(), effect, "logs "));
   }
 
   /**
    * Reports voters that are no longer in the manifests. The quorum still counts them and waits for
    * a majority of all voters.
    */
-  Optional<Problem> missingVoters() {
+  Optional<Problem> diagnoseMissingVoters() {
     List<Integer> committed = context.committed().controllers().stream()
         .flatMap(node -> node.nodeId().stream())
         .toList();
@@ -52,9 +52,9 @@ record KafkaProblems(
           .map(id -> Integer.toString(id))
           .toList();
       if (!missing.isEmpty() && missing.size() * 2 >= voters.size()) {
-        return Optional.of(
-            Causes.of(context, "missing voters", voters.size(), Phrase.counted("node", missing))
-                .of(controllers.all()));
+        return Optional.of(Causes.of(
+                context, "missing voters", voters.size(), Phrase.nounWithNames("node", missing))
+            .withPods(controllers.all()));
       }
     }
     return Optional.empty();
@@ -64,7 +64,7 @@ record KafkaProblems(
    * Reports controllers with empty disks that are waiting for a leader who cannot be elected
    * without their votes.
    */
-  Optional<Problem> lostDisks() {
+  Optional<Problem> diagnoseLostDisks() {
     List<String> empty = context.podNames(pod -> pod.containers().stream()
         .filter(each -> each.isInit() && each.runningSince().isPresent())
         .flatMap(each -> context.log(pod, each, false).lastLine().stream())
@@ -79,7 +79,7 @@ record KafkaProblems(
     List<String> others =
         controllers.all().stream().filter(pod -> !empty.contains(pod)).toList();
     return Optional.of(
-        Causes.of(context, "lost disks", empty.size(), all, Phrase.of(others)).of(empty));
+        Causes.of(context, "lost disks", empty.size(), all, Phrase.of(others)).withPods(empty));
   }
 
   /**
@@ -87,23 +87,25 @@ record KafkaProblems(
    *
    * @param starting the pods that are expected to become ready soon
    */
-  List<Problem> all(List<String> starting) {
+  List<Problem> findProblems(List<String> starting) {
     List<Problem> problems = new ArrayList<>();
-    quorum(starting).ifPresent(problems::add);
-    scaleUpInProgress().ifPresentOrElse(problems::add, () -> problems.addAll(options()));
-    moves.onlyOnRemovedBrokers().ifPresent(problems::add);
-    unavailable(
+    diagnoseQuorum(starting).ifPresent(problems::add);
+    scaleUpInProgress()
+        .ifPresentOrElse(problems::add, () -> problems.addAll(diagnoseDynamicSettings()));
+    moves.diagnosePartitionsOnRemovedBrokers().ifPresent(problems::add);
+    diagnoseUnavailablePartitions(
             "offline",
             each -> !each.hasLeader() && !moves.needsRevert(each),
-            Partition::candidates,
+            Partition::leaderCandidates,
             starting)
         .ifPresent(problems::add);
-    unavailable("read-only", Partition::isReadOnly, Partition::outOfSync, starting)
+    diagnoseUnavailablePartitions(
+            "read-only", Partition::isReadOnly, Partition::outOfSyncReplicas, starting)
         .ifPresent(problems::add);
     return problems;
   }
 
-  private Optional<Problem> unavailable(
+  private Optional<Problem> diagnoseUnavailablePartitions(
       String cause,
       Predicate<Partition> wanted,
       Function<Partition, List<Integer>> brokers,
@@ -112,9 +114,10 @@ record KafkaProblems(
     if (partitions.isEmpty()) {
       return Optional.empty();
     }
-    List<String> names = names(partitions, brokers);
-    boolean isSingle = partitions.stream().anyMatch(each -> each.factor() == 1);
-    boolean isTight = partitions.stream().anyMatch(each -> each.factor() == each.minimum());
+    List<String> names = brokerNames(partitions, brokers);
+    boolean isSingle = partitions.stream().anyMatch(each -> each.replicationFactor() == 1);
+    boolean isTight =
+        partitions.stream().anyMatch(each -> each.replicationFactor() == each.minimum());
     Problem problem = Causes.of(
             context, cause, Phrase.of(Partition.names(partitions)), Phrase.of(names))
         .rule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
@@ -139,12 +142,12 @@ record KafkaProblems(
     if (kafka.leader().isEmpty() || !(lacksVoters() || isCopying && replicatesTopics())) {
       return Optional.empty();
     }
-    int single = kafka.partitions(each -> each.factor() == 1).size();
+    int single = kafka.partitions(each -> each.replicationFactor() == 1).size();
     List<K8sObject> provisioners = context.committed().provisioners();
     String provisioner = provisioners.isEmpty() ? "" : provisioners.get(0).name();
     return Optional.of(Causes.of(
             context, "growing", kafka.voters(), all, single, kafka.partitions().size(), provisioner)
-        .of(joining()));
+        .withPods(podsJoiningQuorum()));
   }
 
   private boolean replicatesTopics() {
@@ -156,11 +159,11 @@ record KafkaProblems(
    * Returns the running controller pods that are waiting to be added to the quorum during a
    * scale-up.
    */
-  List<String> joining() {
+  List<String> podsJoiningQuorum() {
     return context.podNames(pod -> lacksVoters()
         && !pod.isReady()
         && controllers.all().contains(pod.name())
-        && pod.running().isPresent());
+        && pod.runningContainer().isPresent());
   }
 
   private boolean lacksVoters() {
@@ -175,8 +178,8 @@ record KafkaProblems(
    */
   List<Problem> outOfSyncBrokers() {
     Map<Integer, Integer> numbers = new TreeMap<>();
-    for (Partition each : kafka.underReplicated()) {
-      each.outOfSync().forEach(id -> numbers.merge(id, 1, Integer::sum));
+    for (Partition each : kafka.underReplicatedPartitions()) {
+      each.outOfSyncReplicas().forEach(id -> numbers.merge(id, 1, Integer::sum));
     }
     List<Problem> problems = new ArrayList<>();
     // Skip removed brokers: the provisioner moves their replicas to other brokers, and that move is
@@ -196,7 +199,7 @@ record KafkaProblems(
     return problems;
   }
 
-  private List<String> names(
+  private List<String> brokerNames(
       List<Partition> partitions, Function<Partition, List<Integer>> brokers) {
     return context
         .committed()
@@ -207,22 +210,22 @@ record KafkaProblems(
    * Reports repeated log warnings of ready pods that cannot replicate or vote. Probes miss this
    * because they only check a port.
    */
-  List<Problem> warnings() {
+  List<Problem> diagnoseRepeatedWarnings() {
     ProcessProblems problems = new ProcessProblems(context);
     List<String> names = kafka.isLeaderless()
         ? controllers.all()
-        : names(kafka.underReplicated(), Partition::outOfSync);
+        : brokerNames(kafka.underReplicatedPartitions(), Partition::outOfSyncReplicas);
     return context.pods().stream()
         .filter(pod -> pod.isReady() && names.contains(pod.name()))
-        .flatMap(pod -> pod.running().stream()
+        .flatMap(pod -> pod.runningContainer().stream()
             .flatMap(each -> context.warnings(context.log(pod)).stream()
                 .limit(1)
-                .map(words -> problems.running(pod, each, words)))
-            .map(each -> each.of(List.of(pod.name()), "cannot replicate or vote")))
+                .map(words -> problems.diagnoseLoggedWarning(pod, each, words)))
+            .map(each -> each.withPods(List.of(pod.name()), "cannot replicate or vote")))
         .toList();
   }
 
-  private Optional<Problem> quorum(List<String> starting) {
+  private Optional<Problem> diagnoseQuorum(List<String> starting) {
     int all = controllers.all().size();
     int ready = controllers.ready().size();
     // A cluster that has never started has no quorum to lose.
@@ -234,13 +237,13 @@ record KafkaProblems(
           ? Optional.empty()
           : Optional.of(Causes.of(context, "no majority", ready, all));
     }
-    String logs = String.join("; " + context.kubectl("logs "), controllers.ready());
+    String logs = String.join("; " + context.kubectlCommand("logs "), controllers.ready());
     return kafka.isLeaderless()
         ? Optional.of(Causes.of(context, "no leader", logs))
         : Optional.empty();
   }
 
-  List<Problem> slow() {
+  List<Problem> diagnoseSlowResponse() {
     return kafka.isSlow()
         ? List.of(
             Causes.of(context, "slow", controllers.all().stream().findFirst().orElse("")))
@@ -251,32 +254,32 @@ record KafkaProblems(
    * Reports dynamic settings that override a committed value. Skips settings that also differ in
    * the live manifests, because that drift must be resolved first.
    */
-  private List<Problem> options() {
+  private List<Problem> diagnoseDynamicSettings() {
     return kafka.options().stream()
         .filter(option -> differences.all().stream()
             .noneMatch(difference -> difference.field().equals(option.name())))
         .flatMap(option -> context.committed().brokers().stream()
             .filter(node -> option.broker().isEmpty()
                 || node.nodeId().map(Object::toString).equals(Optional.of(option.broker())))
-            .flatMap(node -> overridden(node, option))
+            .flatMap(node -> diagnoseOverriddenSetting(node, option))
             .limit(1))
         .toList();
   }
 
-  private Stream<Problem> overridden(KafkaNode node, LiveOption option) {
+  private Stream<Problem> diagnoseOverriddenSetting(KafkaNode node, LiveOption option) {
     return node.declared().value(option.name()).stream()
         .filter(committed -> !committed.equals(option.value()))
         .map(committed -> Problem.warning(option.name() + " is " + option.value()
                 + " in the running cluster, committed is " + committed
                 + ": the metadata of Kafka overrides the manifests")
-            .help("run " + alter(option, committed))
+            .help("run " + alterConfigCommand(option, committed))
             .rule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 
-  private String alter(LiveOption option, String value) {
+  private String alterConfigCommand(LiveOption option, String value) {
     String arguments = "--alter --entity-type brokers"
         + (option.broker().isEmpty() ? " --entity-default" : " --entity-name " + option.broker())
         + " --add-config " + option.name() + "=" + value;
-    return context.committed().tool("kafka-configs", "", arguments);
+    return context.committed().toolCommand("kafka-configs", "", arguments);
   }
 }

@@ -66,7 +66,7 @@ record KafkaState(
 
   /** Returns the state to use when no broker can be queried. */
   static KafkaState none() {
-    return of(QueryResult.none(""), Map.of());
+    return of(QueryResult.failure(""), Map.of());
   }
 
   /** Parses the output of Kafka's tools, or of the inspect program, which uses the same format. */
@@ -77,7 +77,7 @@ record KafkaState(
     int id = isAnswered ? Integer.parseInt(leader.group(1)) : -1;
     Matcher voters = VOTERS.matcher(text);
     Topics topics = Topics.of(text);
-    List<Registration> brokers = Registration.all(text);
+    List<Registration> brokers = Registration.parseAll(text);
 
     String error = text + "\n" + answer.error();
     boolean isUnresolved = UNRESOLVED.matcher(error).find();
@@ -95,13 +95,13 @@ record KafkaState(
         id < 0 ? Topics.UNKNOWN : topics,
         brokers,
         brokers.isEmpty()
-            ? Registration.observers(text)
+            ? Registration.parseObserverIds(text)
             : brokers.stream()
                 .filter(Registration::isFenced)
                 .map(Registration::id)
                 .toList(),
         LogDirs.of(text),
-        LiveOption.all(id < 0 ? "" : text),
+        LiveOption.parseAll(id < 0 ? "" : text),
         isUnresolved
             ? DnsState.UNRESOLVED
             : text.contains(RESOLVED) ? DnsState.RESOLVED : DnsState.UNKNOWN,
@@ -109,7 +109,9 @@ record KafkaState(
         isSlow,
         hasRun
             ? ""
-            : isSlow ? "Kafka does not respond in time" : Problem.printable(answer.lastError()),
+            : isSlow
+                ? "Kafka does not respond in time"
+                : Problem.escapeAndTruncate(answer.lastError()),
         Map.copyOf(unreachable));
   }
 
@@ -149,10 +151,10 @@ record KafkaState(
   /** Returns whether a broker has replicas and all of them are in sync. */
   boolean isInSync(int broker) {
     return partitions().stream().anyMatch(each -> each.inSync().contains(broker))
-        && partitions().stream().noneMatch(each -> each.outOfSync().contains(broker));
+        && partitions().stream().noneMatch(each -> each.outOfSyncReplicas().contains(broker));
   }
 
-  List<Partition> underReplicated() {
-    return partitions(each -> !each.outOfSync().isEmpty());
+  List<Partition> underReplicatedPartitions() {
+    return partitions(each -> !each.outOfSyncReplicas().isEmpty());
   }
 }

@@ -24,7 +24,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
   KafkaState query() {
     List<PodState> all;
     try {
-      all = committed.kafka(StatusContext.read(queries.pods()).pods());
+      all = committed.selectKafkaResources(StatusContext.read(queries.pods()).pods());
     } catch (ClusterUnreachableException e) {
       return KafkaState.none();
     }
@@ -36,10 +36,10 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     if (pods.isEmpty() || !Controllers.of(committed, all).mayHaveLeader()) {
       return KafkaState.none();
     }
-    QueryResult answer = QueryResult.none("");
+    QueryResult answer = QueryResult.failure("");
     Map<String, String> unreachable = new TreeMap<>();
     for (ToolPod pod : pods) {
-      answer = queries.kafka(pod);
+      answer = queries.queryKafkaState(pod);
       // A timeout or a missing permission would also affect the other pods.
       if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;

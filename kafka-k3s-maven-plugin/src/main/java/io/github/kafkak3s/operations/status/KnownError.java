@@ -27,7 +27,7 @@ record KnownError(Pattern pattern, YamlNode row) {
 
   private static Map<String, List<KnownError>> read() {
     Map<String, List<KnownError>> all = new HashMap<>();
-    for (YamlMap.Entry source : table("errors.yaml").entries()) {
+    for (YamlMap.Entry source : loadTable("errors.yaml").entries()) {
       List<KnownError> errors = source.value().itemsAt().stream()
           .map(row -> new KnownError(Pattern.compile(row.textAt("sign")), row))
           .toList();
@@ -51,10 +51,11 @@ record KnownError(Pattern pattern, YamlNode row) {
         List<String> values = IntStream.rangeClosed(1, sign.groupCount())
             .mapToObj(sign::group)
             .filter(Objects::nonNull)
-            .map(Problem::printable)
+            .map(Problem::escapeAndTruncate)
             .toList();
         String what = error.row.textAt("what");
-        return Optional.of(problem(what.isEmpty() ? "{message}" : what, error.row, values, words));
+        return Optional.of(
+            createProblem(what.isEmpty() ? "{message}" : what, error.row, values, words));
       }
     }
     return Optional.empty();
@@ -76,12 +77,13 @@ record KnownError(Pattern pattern, YamlNode row) {
    * Creates a problem from an entry in {@code errors.yaml} or {@code causes.yaml}. The parameter
    * {@code what} is the template for the problem's cause.
    */
-  static Problem problem(String what, YamlNode row, List<?> values, UnaryOperator<String> words) {
+  static Problem createProblem(
+      String what, YamlNode row, List<?> values, UnaryOperator<String> words) {
     String help = row.textAt("help");
     return Problem.error(expand(what, values, words))
         .help(expand(help, values, words))
         .rule(row.textAt("rule"))
-        .quoting(PLACEHOLDER
+        .withQuotedValues(PLACEHOLDER
             .matcher(what)
             .results()
             .map(each -> expand(each.group(), values, words))
@@ -100,11 +102,11 @@ record KnownError(Pattern pattern, YamlNode row) {
         .matcher(text)
         .replaceAll(each -> Matcher.quoteReplacement(
             each.group(1) == null
-                ? with(values, each.group())
-                : words.apply(with(values, each.group(1)))));
+                ? substituteValues(values, each.group())
+                : words.apply(substituteValues(values, each.group(1)))));
   }
 
-  private static String with(List<?> values, String text) {
+  private static String substituteValues(List<?> values, String text) {
     return VALUE.matcher(text).replaceAll(each -> {
       int number = Integer.parseInt(each.group(1));
       return Matcher.quoteReplacement(
@@ -112,8 +114,8 @@ record KnownError(Pattern pattern, YamlNode row) {
     });
   }
 
-  static YamlMap table(String name) {
-    String text = Resources.text(KnownError.class, name);
+  static YamlMap loadTable(String name) {
+    String text = Resources.readText(KnownError.class, name);
     return (YamlMap)
         YamlReader.readOne(name, text, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
   }

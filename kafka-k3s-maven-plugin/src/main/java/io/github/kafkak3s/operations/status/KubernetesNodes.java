@@ -28,36 +28,41 @@ record KubernetesNodes(LiveObjects objects) {
 
   /** Returns whether a Kubernetes node is not ready. */
   boolean isDown(String name) {
-    return ready(name).filter(each -> !each.textAt("status").equals("True")).isPresent();
+    return readyCondition(name)
+        .filter(each -> !each.textAt("status").equals("True"))
+        .isPresent();
   }
 
   /** Returns whether a Kubernetes node is not ready but its kubelet is still reporting. */
   boolean isReporting(String name) {
-    return ready(name).filter(each -> each.textAt("status").equals("False")).isPresent();
+    return readyCondition(name)
+        .filter(each -> each.textAt("status").equals("False"))
+        .isPresent();
   }
 
   /** Returns the transition time and message of a Kubernetes node's {@code Ready} condition. */
   String readyMessage(String name) {
-    return ready(name)
+    return readyCondition(name)
         .map(each -> name + " since " + Times.format(Times.of(each.textAt("lastTransitionTime")))
             + ": " + each.textAt("message"))
         .orElse("");
   }
 
-  private Optional<YamlNode> ready(String name) {
+  private Optional<YamlNode> readyCondition(String name) {
     return objects.find("Node", name).flatMap(node -> PodState.condition(node, "Ready"));
   }
 
-  List<String> cordoned() {
-    return names(node -> node.node().textAt("spec", "unschedulable").equals("true"));
+  List<String> cordonedNodeNames() {
+    return namesOfMatchingNodes(
+        node -> node.node().textAt("spec", "unschedulable").equals("true"));
   }
 
   /** Returns the Kubernetes nodes that have a condition such as {@code DiskPressure}. */
-  List<String> withCondition(String pressure) {
-    return names(node -> PodState.is(node, pressure));
+  List<String> nodesWithCondition(String pressure) {
+    return namesOfMatchingNodes(node -> PodState.isConditionTrue(node, pressure));
   }
 
-  private List<String> names(Predicate<K8sObject> wanted) {
+  private List<String> namesOfMatchingNodes(Predicate<K8sObject> wanted) {
     return objects.ofKind("Node").stream().filter(wanted).map(K8sObject::name).toList();
   }
 
@@ -98,10 +103,10 @@ record KubernetesNodes(LiveObjects objects) {
    * Returns the new name of a Kubernetes node that is down, if the same machine has rejoined as a
    * ready node under another name.
    */
-  Optional<String> newName(String name) {
+  Optional<String> findRenamedNode(String name) {
     return objects.find("Node", name).stream()
         .flatMap(old -> objects.ofKind("Node").stream()
-            .filter(other -> PodState.is(other, "Ready") && isSameMachine(old, other)))
+            .filter(other -> PodState.isConditionTrue(other, "Ready") && isSameMachine(old, other)))
         .map(K8sObject::name)
         .filter(other -> !other.equals(name))
         .findFirst();

@@ -65,7 +65,7 @@ final class LiveObjects {
 
   /** Returns the desired replica count of a live workload. The Kubernetes default is 1. */
   static int replicas(K8sObject workload) {
-    int replicas = Digits.number(workload.node().textAt("spec", "replicas"), 9);
+    int replicas = Digits.parseOrMinusOne(workload.node().textAt("spec", "replicas"), 9);
     return replicas < 0 ? 1 : replicas;
   }
 
@@ -75,7 +75,7 @@ final class LiveObjects {
   }
 
   /** Returns the timestamps of all events. */
-  Stream<Instant> times() {
+  Stream<Instant> eventTimes() {
     return events.values().stream()
         .flatMap(List::stream)
         .map(Event::time)
@@ -112,7 +112,7 @@ final class LiveObjects {
   }
 
   /** Returns an object's newest event that has any of the given reasons. */
-  Optional<Event> event(K8sObject object, String... reasons) {
+  Optional<Event> findLatestEvent(K8sObject object, String... reasons) {
     return eventsOf(object).stream()
         .filter(event -> List.of(reasons).contains(event.reason()))
         .findFirst();

@@ -17,7 +17,7 @@ record LiveOption(String broker, String name, String value) {
       + "|\\s+([a-z][\\w.-]*)=(.*) sensitive=false synonyms=\\{.*");
 
   /** Parses the output of {@code kafka-configs --describe --entity-type brokers}. */
-  static List<LiveOption> all(String text) {
+  static List<LiveOption> parseAll(String text) {
     List<LiveOption> all = new ArrayList<>();
     String broker = "";
     for (String line : text.lines().toList()) {

@@ -29,7 +29,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
      * Returns how many bytes may be moved to this disk. Like {@code provision.Disks}, it allows
      * half of the free space and keeps a tenth of the disk free.
      */
-    long room() {
+    long usableBytes() {
       return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
     }
   }
@@ -46,23 +46,27 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
             YamlReader.readOne("log dirs", line, YamlLimits.MANIFESTS, new Findings()).stream())
         .flatMap(json -> json.itemsAt("brokers").stream())
         .forEach(broker -> disks.put(
-            Digits.number(broker.textAt("broker"), 9),
-            broker.itemsAt("logDirs").stream().map(LogDirs::disk).toList()));
+            Digits.parseOrMinusOne(broker.textAt("broker"), 9),
+            broker.itemsAt("logDirs").stream().map(LogDirs::parseDisk).toList()));
     return new LogDirs(disks);
   }
 
-  private static Disk disk(YamlNode directory) {
+  private static Disk parseDisk(YamlNode directory) {
     Map<String, Long> replicas = new HashMap<>();
     for (YamlNode replica : directory.itemsAt("partitions")) {
-      replicas.put(replica.textAt("partition"), bytes(replica.textAt("size")));
+      replicas.put(replica.textAt("partition"), parseBytes(replica.textAt("size")));
     }
     return new Disk(
-        bytes(directory.textAt("totalBytes")), bytes(directory.textAt("usableBytes")), replicas);
+        parseBytes(directory.textAt("totalBytes")),
+        parseBytes(directory.textAt("usableBytes")),
+        replicas);
   }
 
   /** Parses a number of bytes; returns 0 if the text is not such a number. */
-  static long bytes(String text) {
-    return !text.isEmpty() && text.length() < 19 && Digits.only(text) ? Long.parseLong(text) : 0;
+  static long parseBytes(String text) {
+    return !text.isEmpty() && text.length() < 19 && Digits.containsOnlyDigits(text)
+        ? Long.parseLong(text)
+        : 0;
   }
 
   private Stream<Disk> of(int broker) {
@@ -85,7 +89,7 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
   }
 
   /** Returns the total size of a broker's replicas. */
-  long used(int broker) {
+  long usedBytes(int broker) {
     return of(broker)
         .flatMap(disk -> disk.replicas().values().stream())
         .mapToLong(Long::longValue)
@@ -96,14 +100,18 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    * Returns the broker's disk with the least usable space. That disk limits what can be moved to
    * the broker, because Kafka may place a new replica on any disk.
    */
-  Optional<Disk> fullest(int broker) {
-    return of(broker).filter(disk -> disk.total() > 0).min(Comparator.comparingLong(Disk::room));
+  Optional<Disk> fullestDisk(int broker) {
+    return of(broker)
+        .filter(disk -> disk.total() > 0)
+        .min(Comparator.comparingLong(Disk::usableBytes));
   }
 
   /**
    * Returns whether the provisioner would copy a partition to a broker; true if that is unknown.
    */
   boolean hasRoom(int broker, Partition partition) {
-    return fullest(broker).map(disk -> size(partition) <= disk.room()).orElse(true);
+    return fullestDisk(broker)
+        .map(disk -> size(partition) <= disk.usableBytes())
+        .orElse(true);
   }
 }

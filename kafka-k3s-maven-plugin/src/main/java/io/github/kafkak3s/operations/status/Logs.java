@@ -30,7 +30,7 @@ final class Logs {
     for (ContainerState container : pod.containers()) {
       if (!container.isDone() || isKafka && !container.isInit()) {
         fetch(pod.name(), container.name(), false);
-        container.lastTerminated().ifPresent(end -> fetch(pod.name(), container.name(), true));
+        container.lastTermination().ifPresent(end -> fetch(pod.name(), container.name(), true));
       }
     }
   }

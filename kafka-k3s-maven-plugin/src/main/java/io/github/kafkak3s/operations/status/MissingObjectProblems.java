@@ -30,8 +30,8 @@ record MissingObjectProblems(StatusContext context) {
     if (object.find()) {
       return Optional.of(
           object.group(3) == null
-              ? object(kind(object.group(1)), object.group(2))
-              : object("PriorityClass", object.group(3)));
+              ? diagnoseMissingObject(canonicalKind(object.group(1)), object.group(2))
+              : diagnoseMissingObject("PriorityClass", object.group(3)));
     }
     Matcher key = KEY.matcher(message);
     if (key.find()) {
@@ -40,27 +40,27 @@ record MissingObjectProblems(StatusContext context) {
     }
     Matcher mounted = KEY_OF_VOLUME.matcher(message);
     if (mounted.find() && pod != null) {
-      return Optional.of(keyOfVolume(mounted.group(2), mounted.group(1), pod));
+      return Optional.of(diagnoseMissingVolumeKey(mounted.group(2), mounted.group(1), pod));
     }
     return Optional.empty();
   }
 
-  private static String kind(String word) {
+  private static String canonicalKind(String word) {
     return Stream.of(KINDS.split("\\|"))
         .filter(word::equalsIgnoreCase)
         .findFirst()
         .orElse(word);
   }
 
-  Problem object(String kind, String name) {
-    return cause(kind, name).explaining(kind, name, "");
+  Problem diagnoseMissingObject(String kind, String name) {
+    return findCause(kind, name).withExplainedDifference(kind, name, "");
   }
 
-  private Problem cause(String kind, String name) {
+  private Problem findCause(String kind, String name) {
     if (exists(kind, name)) {
       return Causes.of(context, "exists by now", kind, name);
     }
-    Optional<K8sObject> written = context.committed().object(kind, name);
+    Optional<K8sObject> written = context.committed().findObject(kind, name);
     if (written.isPresent()) {
       String cause = isRejected(written.get()) ? "not base64" : "not applied";
       return Causes.of(context, cause, kind, name, written.get().file());
@@ -70,7 +70,7 @@ record MissingObjectProblems(StatusContext context) {
         K8sObject object = maker.object();
         return Optional.of(object)
             .filter(each -> each.is("Certificate"))
-            .flatMap(new IssuanceProblems(context)::ofMissingSecret)
+            .flatMap(new IssuanceProblems(context)::diagnoseMissingSecret)
             .orElseGet(
                 () -> Causes.of(context, "not created", kind, name, object.kind(), object.name()));
       }
@@ -87,17 +87,22 @@ record MissingObjectProblems(StatusContext context) {
   /** Returns whether an object that was reported missing exists now. */
   private boolean exists(String kind, String name) {
     return kind.equals("Secret")
-        ? context.queries().secrets().text().lines().anyMatch(line -> line.startsWith(name + " "))
+        ? context
+            .queries()
+            .secretNames()
+            .text()
+            .lines()
+            .anyMatch(line -> line.startsWith(name + " "))
         : context.live().find(kind, name).isPresent();
   }
 
   private static boolean isRejected(K8sObject object) {
     return object.is("Secret")
         && object.node().scalarsAt("data").stream()
-            .anyMatch(value -> Base64Text.fault(value.text()).isPresent());
+            .anyMatch(value -> Base64Text.validationError(value.text()).isPresent());
   }
 
-  private Problem keyOfVolume(String key, String volume, PodState pod) {
+  private Problem diagnoseMissingVolumeKey(String key, String volume, PodState pod) {
     List<YamlNode> volumes = pod.object().node().itemsAt("spec", "volumes").stream()
         .filter(each -> each.textAt("name").equals(volume))
         .toList();

@@ -11,23 +11,27 @@ record MissingPodProblems(StatusContext context) {
   /**
    * Returns the problem of a live workload that is missing pods, or empty if it has all of them.
    */
-  Optional<Problem> of(Workload committed) {
-    return context.live().find(committed.object()).flatMap(live -> of(committed, live));
+  Optional<Problem> diagnoseWorkload(Workload committed) {
+    return context
+        .live()
+        .find(committed.object())
+        .flatMap(live -> diagnoseWorkload(committed, live));
   }
 
-  private Optional<Problem> of(Workload committed, K8sObject workload) {
+  private Optional<Problem> diagnoseWorkload(Workload committed, K8sObject workload) {
     int wanted = LiveObjects.replicas(workload);
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
-      String effect =
-          context.committed().kafka().contains(committed) ? ", so that Kafka does not run" : "";
+      String effect = context.committed().selectKafkaResources().contains(committed)
+          ? ", so that Kafka does not run"
+          : "";
       return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect)
-          .explaining(workload.kind(), workload.name(), "replicas"));
+          .withExplainedDifference(workload.kind(), workload.name(), "replicas"));
     }
     List<PodState> pods = context.live().podsOf(workload);
     if (pods.size() >= wanted) {
       return Optional.empty();
     }
-    Optional<Problem> rejected = rejected(workload);
+    Optional<Problem> rejected = diagnoseRejectedPods(workload);
     // With OrderedReady, an unready pod blocks the creation of the next pod.
     if (rejected.isPresent() || pods.stream().anyMatch(pod -> !pod.isReady())) {
       return rejected;
@@ -37,26 +41,26 @@ record MissingPodProblems(StatusContext context) {
   }
 
   /** Returns why the API server rejects a workload's pods, or empty if it does not. */
-  Optional<Problem> rejected(K8sObject workload) {
+  Optional<Problem> diagnoseRejectedPods(K8sObject workload) {
     Stream<K8sObject> replicaSets = context.live().ofKind("ReplicaSet").stream()
         .filter(each -> each.name().startsWith(workload.name() + "-"));
     return Stream.concat(Stream.of(workload), replicaSets)
-        .flatMap(maker -> rejection(maker).stream())
+        .flatMap(maker -> findRejectionMessage(maker).stream())
         .findFirst()
-        .map(message -> explained(message)
+        .map(message -> explainRejection(message)
             .seen(message)
-            .of(List.of(workload.displayName()), "cannot create pods"));
+            .withPods(List.of(workload.displayName()), "cannot create pods"));
   }
 
-  private Optional<String> rejection(K8sObject maker) {
+  private Optional<String> findRejectionMessage(K8sObject maker) {
     return context
         .live()
-        .event(maker, "FailedCreate")
+        .findLatestEvent(maker, "FailedCreate")
         .map(Event::message)
         .or(() -> PodState.conditionMessage(maker, "ReplicaFailure"));
   }
 
-  private Problem explained(String message) {
+  private Problem explainRejection(String message) {
     return new MissingObjectProblems(context)
         .fromMessage(message, null)
         .or(() -> KnownError.match("api server", message, context::placeholderValue))
@@ -64,11 +68,11 @@ record MissingPodProblems(StatusContext context) {
   }
 
   /** Reports a namespace that is Terminating. Requires permission to list namespaces. */
-  Optional<Problem> ofNamespace() {
+  Optional<Problem> diagnoseTerminatingNamespace() {
     return context
         .namespace()
         .filter(each -> each.node().textAt("status", "phase").equals("Terminating"))
-        .map(each -> explained("being terminated")
+        .map(each -> explainRejection("being terminated")
             .seen(each.node().itemsAt("status", "conditions").stream()
                 .filter(condition -> condition.textAt("status").equals("True"))
                 .map(condition -> condition.textAt("message"))));

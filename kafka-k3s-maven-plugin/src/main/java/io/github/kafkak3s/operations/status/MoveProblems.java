@@ -19,7 +19,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
 
   /** Returns the problems with partition moves and removed brokers that the user must fix. */
   List<Problem> obstacles() {
-    return Stream.of(noRoom(), tooFewBrokers(), stillRegistered())
+    return Stream.of(
+            diagnoseLackOfDiskSpace(), diagnoseTooFewBrokers(), diagnoseStaleRegistrations())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -27,7 +28,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
   /**
    * Reports offline partitions whose records are only on brokers that the manifests no longer have.
    */
-  Optional<Problem> onlyOnRemovedBrokers() {
+  Optional<Problem> diagnosePartitionsOnRemovedBrokers() {
     List<Partition> lost = kafka.partitions(this::needsRevert);
     return lost.isEmpty()
         ? Optional.empty()
@@ -35,32 +36,35 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
             context,
             "removed too early",
             Phrase.of(Partition.names(lost)),
-            brokers(lost, Partition::candidates)));
+            formatBrokerNames(lost, Partition::leaderCandidates)));
   }
 
   boolean needsRevert(Partition partition) {
     return !partition.hasLeader()
-        && !partition.candidates().isEmpty()
-        && partition.candidates().stream().allMatch(context.committed()::isRemoved);
+        && !partition.leaderCandidates().isEmpty()
+        && partition.leaderCandidates().stream().allMatch(context.committed()::isRemoved);
   }
 
   /** Reports the progress of pending partition moves, or reports that the moves have stalled. */
-  Optional<Problem> progress() {
+  Optional<Problem> diagnoseMoveProgress() {
     if (!moves.isPending()) {
       return Optional.empty();
     }
     boolean isExpected = moves.isActive()
         || context
-            .provisioners()
+            .provisionerPods()
             .anyMatch(pod -> !context.isOlder(pod.readySince(), START_MINUTES));
     return Optional.of(
         isExpected
-            ? Causes.of(context, "moving", moves.progress())
+            ? Causes.of(context, "moving", moves.describeProgress())
             : Causes.of(
-                context, "stalled move", moves.progress(), new ProvisionProblems(context).rerun()));
+                context,
+                "stalled move",
+                moves.describeProgress(),
+                new ProvisionProblems(context).rerunCommand()));
   }
 
-  private Optional<Problem> noRoom() {
+  private Optional<Problem> diagnoseLackOfDiskSpace() {
     List<Partition> stuck = moves.blockedBy(Moves.Obstacle.NO_ROOM);
     return stuck.stream()
         .map(kafka.logDirs()::size)
@@ -69,13 +73,13 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
             Causes.of(context, "no room", Phrase.of(Partition.names(stuck)), Sizes.format(size)));
   }
 
-  private Optional<Problem> tooFewBrokers() {
+  private Optional<Problem> diagnoseTooFewBrokers() {
     List<Partition> stuck = moves.blockedBy(Moves.Obstacle.TOO_FEW_BROKERS);
     if (stuck.isEmpty()) {
       return Optional.empty();
     }
     String names = Phrase.of(Partition.names(stuck));
-    String leaving = brokers(
+    String leaving = formatBrokerNames(
         stuck,
         each -> each.replicas().stream().filter(moves.declared()::isLeaving).toList());
     boolean isRemoved = stuck.stream()
@@ -87,12 +91,13 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
     return Optional.of(Causes.of(context, "cannot drain", leaving, names));
   }
 
-  private String brokers(List<Partition> partitions, Function<Partition, List<Integer>> ids) {
+  private String formatBrokerNames(
+      List<Partition> partitions, Function<Partition, List<Integer>> ids) {
     return Phrase.of(
         context.committed().namesOf(partitions.stream().flatMap(each -> ids.apply(each).stream())));
   }
 
-  private Optional<Problem> stillRegistered() {
+  private Optional<Problem> diagnoseStaleRegistrations() {
     CommittedManifests committed = context.committed();
     List<Integer> ids = kafka.stoppedBrokers().stream()
         .filter(id -> committed.isRemoved(id) && kafka.topics().replicasOn(id) == 0)
@@ -101,9 +106,10 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
       return Optional.empty();
     }
     String commands = ids.stream()
-        .map(id -> committed.tool("kafka-cluster", "unregister", "--id " + id))
+        .map(id -> committed.toolCommand("kafka-cluster", "unregister", "--id " + id))
         .collect(Collectors.joining("; "));
-    String brokers = Phrase.counted("broker", ids.stream().map(Object::toString).toList());
+    String brokers =
+        Phrase.nounWithNames("broker", ids.stream().map(Object::toString).toList());
     Problem problem = Causes.of(context, "still registered", brokers, commands);
     return Optional.of(
         kafka.brokers().isEmpty()

@@ -58,21 +58,22 @@ final class Moves {
   }
 
   private void add(Partition partition) {
-    List<Integer> kept =
-        partition.target().stream().filter(id -> !declared.isLeaving(id)).toList();
+    List<Integer> kept = partition.targetReplicas().stream()
+        .filter(id -> !declared.isLeaving(id))
+        .toList();
     List<Integer> candidates = staying.stream().filter(id -> !kept.contains(id)).toList();
     int missing = Math.max(0, declared.factor(partition) - kept.size());
     int copies = Math.min(missing, candidates.size());
     if (copies < missing) {
-      block(Obstacle.TOO_FEW_BROKERS, partition);
+      markBlocked(Obstacle.TOO_FEW_BROKERS, partition);
     }
     // Check free disk space only while no reassignment is running, because a finished reassignment
     // frees space.
     if (copies > 0 && !isRunning && !hasRoom(partition, kept, candidates)) {
-      block(Obstacle.NO_ROOM, partition);
+      markBlocked(Obstacle.NO_ROOM, partition);
     } else if (partition.isMoving()
         || copies > 0
-        || partition.target().size() > declared.factor(partition)) {
+        || partition.targetReplicas().size() > declared.factor(partition)) {
       long size = kafka.logDirs().size(partition);
       pending.add(partition);
       bytes += copies * size;
@@ -84,7 +85,7 @@ final class Moves {
     }
   }
 
-  private void block(Obstacle obstacle, Partition partition) {
+  private void markBlocked(Obstacle obstacle, Partition partition) {
     blocked.computeIfAbsent(obstacle, key -> new ArrayList<>()).add(partition);
   }
 
@@ -110,7 +111,7 @@ final class Moves {
    * marked the broker, or the broker was just added and is still empty.
    */
   private boolean isUnderfilled(int broker) {
-    return option(broker, UNDERFILLED).equals(Long.toString(Long.MAX_VALUE))
+    return dynamicConfigValue(broker, UNDERFILLED).equals(Long.toString(Long.MAX_VALUE))
         || declared.added().contains(broker)
             && kafka.topics().replicasOn(broker) == 0
             && staying.stream().anyMatch(other -> kafka.topics().replicasOn(other) > 1);
@@ -127,14 +128,14 @@ final class Moves {
     long replicas = peers.stream().mapToLong(kafka.topics()::replicasOn).sum();
     long missing = replicas / peers.size() - kafka.topics().replicasOn(broker);
     if (missing > 0) {
-      long size = peers.stream().mapToLong(kafka.logDirs()::used).sum() / replicas;
+      long size = peers.stream().mapToLong(kafka.logDirs()::usedBytes).sum() / replicas;
       share += missing;
       bytes += missing * size;
       receivers.add(broker);
     }
   }
 
-  private String option(int broker, String name) {
+  private String dynamicConfigValue(int broker, String name) {
     return kafka.options().stream()
         .filter(option ->
             option.broker().equals(Integer.toString(broker)) && option.name().equals(name))
@@ -150,7 +151,7 @@ final class Moves {
 
   /** Returns whether Kafka is copying replicas, or the provisioner is between two batches. */
   boolean isActive() {
-    return isRunning || throttle() > 0;
+    return isRunning || throttleBytesPerSecond() > 0;
   }
 
   List<Partition> blockedBy(Obstacle obstacle) {
@@ -171,20 +172,20 @@ final class Moves {
   }
 
   /** Returns the bytes per second that each receiving broker may copy; 0 without a throttle. */
-  private long throttle() {
+  private long throttleBytesPerSecond() {
     return receivers.stream()
-        .mapToLong(id -> LogDirs.bytes(option(id, THROTTLE)))
+        .mapToLong(id -> LogDirs.parseBytes(dynamicConfigValue(id, THROTTLE)))
         .max()
         .orElse(0);
   }
 
   /** Describes the remaining work, for example {@code 12 partitions and 1.5 GiB left}. */
-  String progress() {
+  String describeProgress() {
     long partitions = pending.size() + share;
     String text =
         (share > 0 ? "about " : "") + partitions + (partitions == 1 ? " partition" : " partitions")
             + (kafka.logDirs().disks().isEmpty() ? "" : " and " + Sizes.format(bytes)) + " left";
-    long throttle = throttle();
+    long throttle = throttleBytesPerSecond();
     return throttle == 0 || bytes == 0
         ? text
         : text + ", " + Times.format(Duration.ofSeconds(bytes / throttle / receivers.size() + 1))

@@ -41,7 +41,7 @@ record NetworkProblems(StatusContext context) {
    * Reports a NetworkPolicy that blocks unready pods. Established connections keep working, so only
    * starting pods are affected, including init containers that query other pods.
    */
-  Optional<Problem> blocking() {
+  Optional<Problem> diagnoseBlockingPolicy() {
     List<String> pods = context.podNames(pod -> !pod.isReady()
         && pod.containers().stream().anyMatch(each -> each.runningSince().isPresent()));
     if (pods.isEmpty() || context.live().ofKind(KIND).stream().allMatch(this::isCommitted)) {
@@ -49,15 +49,17 @@ record NetworkProblems(StatusContext context) {
     }
     PolicyView view = livePolicies();
     for (KafkaNode node : view.bundle().firstNodes()) {
-      Optional<Problem> problem = view.blockingDns(node.workload())
-          .map(block -> blocked(block, "DNS (port 53)").of(pods, "cannot resolve host names"))
+      Optional<Problem> problem = view.findDnsBlock(node.workload())
+          .map(block -> createBlockedTrafficProblem(block, "DNS (port 53)")
+              .withPods(pods, "cannot resolve host names"))
           .or(() -> node.listeners().stream()
-              .filter(node::isBetweenNodes)
+              .filter(node::isInterNodeListener)
               .map(listener -> listener.bind().port())
               .flatMap(port -> view.bundle().kafkaWorkloads().stream()
-                  .flatMap(source -> view.blocking(source, node.workload(), port).stream())
-                  .map(block -> blocked(block, "port " + port + " between the pods of Kafka")))
-              .map(each -> each.of(pods, "cannot connect to the others"))
+                  .flatMap(source -> view.findBlock(source, node.workload(), port).stream())
+                  .map(block -> createBlockedTrafficProblem(
+                      block, "port " + port + " between the pods of Kafka")))
+              .map(each -> each.withPods(pods, "cannot connect to the others"))
               .findFirst());
       if (problem.isPresent()) {
         return problem;
@@ -67,7 +69,7 @@ record NetworkProblems(StatusContext context) {
   }
 
   private boolean isCommitted(K8sObject policy) {
-    return context.committed().object(KIND, policy.name()).isPresent();
+    return context.committed().findObject(KIND, policy.name()).isPresent();
   }
 
   /**
@@ -80,7 +82,7 @@ record NetworkProblems(StatusContext context) {
     objects.addAll(context.nodes().objects().ofKind("Namespace"));
     // Add a placeholder namespace, which represents all namespaces that are not selected by name in
     // a NetworkPolicy.
-    objects.add(object("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
+    objects.add(parseObject("{apiVersion: v1, kind: Namespace, metadata: {name: '-'}}"));
     List<YamlNode> nodes = objects.stream().<YamlNode>map(K8sObject::node).toList();
     ManifestSet set = ManifestSet.of("", Map.of(), Map.of("", nodes));
     return new PolicyView(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
@@ -94,10 +96,12 @@ record NetworkProblems(StatusContext context) {
       return List.of();
     }
     PolicyView view = livePolicies();
-    K8sObject stranger = object("{kind: Pod, metadata: {namespace: '-'}, spec: {containers: []}}");
+    K8sObject stranger =
+        parseObject("{kind: Pod, metadata: {namespace: '-'}, spec: {containers: []}}");
     boolean isClosed = services.stream()
-        .anyMatch(
-            each -> block(view, stranger, each).or(() -> hostBlock(view, each)).isPresent());
+        .anyMatch(each -> findBlockingPolicy(view, stranger, each)
+            .or(() -> findPolicyBlockingHostNetwork(view, each))
+            .isPresent());
     List<K8sObject> others = new ArrayList<>(isClosed ? context.allNamespaceObjects() : List.of());
     others.removeIf(this::isInKafkaNamespace);
     List<PodState> pods = new ArrayList<>(context.live().pods());
@@ -106,11 +110,11 @@ record NetworkProblems(StatusContext context) {
     return services.stream()
         .flatMap(service -> pods.stream()
             .filter(pod -> isClient(pod, service, others))
-            .flatMap(pod -> ofClient(view, pod, service).stream()))
+            .flatMap(pod -> diagnoseClient(view, pod, service).stream()))
         .toList();
   }
 
-  private static K8sObject object(String yaml) {
+  private static K8sObject parseObject(String yaml) {
     return new K8sObject((YamlMap)
         YamlReader.readOne("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow());
   }
@@ -151,16 +155,18 @@ record NetworkProblems(StatusContext context) {
    * Returns the policy that blocks a client. The client's port is unknown, so all of the Service's
    * ports must be blocked.
    */
-  private static Optional<Block> block(PolicyView view, K8sObject pod, Service service) {
+  private static Optional<Block> findBlockingPolicy(
+      PolicyView view, K8sObject pod, Service service) {
     Workload source = pod.workload().orElseThrow();
-    return block(view, service, (target, port) -> view.blocking(source, target, port));
+    return findBlockingPolicy(
+        view, service, (target, port) -> view.findBlock(source, target, port));
   }
 
-  private static Optional<Block> hostBlock(PolicyView view, Service service) {
-    return block(view, service, view::blockingHostNetwork);
+  private static Optional<Block> findPolicyBlockingHostNetwork(PolicyView view, Service service) {
+    return findBlockingPolicy(view, service, view::findBlockForHostNetwork);
   }
 
-  private static Optional<Block> block(
+  private static Optional<Block> findBlockingPolicy(
       PolicyView view, Service service, BiFunction<Workload, Integer, Optional<Block>> blocking) {
     List<Block> blocks = view.bundle().kafkaWorkloads().stream()
         .filter(service::selects)
@@ -172,22 +178,23 @@ record NetworkProblems(StatusContext context) {
     return isOpen ? Optional.empty() : blocks.stream().findFirst();
   }
 
-  private Optional<Problem> ofClient(PolicyView view, PodState client, Service service) {
+  private Optional<Problem> diagnoseClient(PolicyView view, PodState client, Service service) {
     if (client.object().node().textAt("spec", "hostNetwork").equals("true")) {
       // A pod always accepts connections from its own Kubernetes node.
-      return hostBlock(view, service)
+      return findPolicyBlockingHostNetwork(view, service)
           .filter(block ->
               !context.pods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
           .map(block -> Causes.of(
                   context, "blocked host network", block.policy().object().name())
-              .of(List.of(client.name())));
+              .withPods(List.of(client.name())));
     }
     String namespace = client.object().namespace();
     String what = " for clients in namespace " + namespace;
     String add = "add {namespace: " + namespace + "} to networkPolicy.clients";
-    return block(view, client.object(), service).map(block -> {
-      Problem problem = blocked(block, "port " + service.ports().get(0).port() + what)
-          .of(List.of(client.name()), "cannot connect to Service " + service.name());
+    return findBlockingPolicy(view, client.object(), service).map(block -> {
+      Problem problem = createBlockedTrafficProblem(
+              block, "port " + service.ports().get(0).port() + what)
+          .withPods(List.of(client.name()), "cannot connect to Service " + service.name());
       boolean isOurs =
           context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
@@ -208,12 +215,13 @@ record NetworkProblems(StatusContext context) {
   List<Problem> serviceProblems() {
     return services()
         .flatMap(each -> context.isMissing("Service", each.name())
-            ? Stream.of(new MissingObjectProblems(context).object("Service", each.name()))
-            : context.live().find("Service", each.name()).flatMap(this::ofService).stream())
+            ? Stream.of(
+                new MissingObjectProblems(context).diagnoseMissingObject("Service", each.name()))
+            : context.live().find("Service", each.name()).flatMap(this::diagnoseService).stream())
         .toList();
   }
 
-  private Optional<Problem> ofService(K8sObject live) {
+  private Optional<Problem> diagnoseService(K8sObject live) {
     Service service = Service.of(live);
     if (context.committed().nodes().stream().noneMatch(node -> node.isSelectedBy(service))) {
       return Optional.of(Causes.of(context, "no endpoints", live.name()));
@@ -230,18 +238,18 @@ record NetworkProblems(StatusContext context) {
    * Reports the running Kafka nodes that the largest number of peers failed to reach in the last
    * minute.
    */
-  Optional<Problem> unreachable() {
+  Optional<Problem> diagnoseUnreachablePeers() {
     KafkaState kafka = context.kafka();
-    if (kafka.leader().isPresent() && kafka.underReplicated().isEmpty()) {
+    if (kafka.leader().isPresent() && kafka.underReplicatedPartitions().isEmpty()) {
       return Optional.empty();
     }
-    List<PodState> settled = new ProcessProblems(context).settled();
+    List<PodState> settled = new ProcessProblems(context).podsPastStartup();
     // The pods that logged a connection failure, keyed by target pod.
     Map<String, Set<String>> sources = new TreeMap<>();
     for (PodState pod : settled) {
       context
           .log(pod)
-          .since(context.time().minusSeconds(60), NO_CONNECTION)
+          .matchesSince(context.time().minusSeconds(60), NO_CONNECTION)
           // Ignore request timeouts if Kafka did not answer the status query either, because the
           // Kafka nodes may only be overloaded.
           .filter(
@@ -256,11 +264,11 @@ record NetworkProblems(StatusContext context) {
     sources.values().removeIf(each -> each.size() < most);
     String targets = Phrase.of(List.copyOf(sources.keySet()));
     return sources.values().stream()
-        .map(pods -> Causes.of(context, "unreachable", targets).of(List.copyOf(pods)))
+        .map(pods -> Causes.of(context, "unreachable", targets).withPods(List.copyOf(pods)))
         .reduce(Problem::merge);
   }
 
-  private Problem blocked(Block block, String what) {
+  private Problem createBlockedTrafficProblem(Block block, String what) {
     return Causes.of(context, "blocked", block.policy().object().name(), what, block.direction());
   }
 }

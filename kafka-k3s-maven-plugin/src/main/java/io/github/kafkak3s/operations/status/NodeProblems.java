@@ -13,35 +13,37 @@ import java.util.function.Predicate;
  * removed node is stale.
  */
 record NodeProblems(StatusContext context, KafkaState kafka) {
-  List<Problem> all() {
+  List<Problem> findProblems() {
     List<Problem> problems = new ArrayList<>();
-    Map<String, List<String>> down =
-        notReady(pod -> context.nodeOf(pod).map(context.nodes()::isDown).orElse(false)
+    Map<String, List<String>> down = unreadyPodsByNode(
+        pod -> context.nodeOf(pod).map(context.nodes()::isDown).orElse(false)
             || isOnUnresponsiveNode(pod));
     for (String node : List.copyOf(down.keySet())) {
-      Optional<String> newName = context.nodes().newName(node);
+      Optional<String> newName = context.nodes().findRenamedNode(node);
       if (newName.isPresent()) {
-        problems.add(Causes.of(context, "renamed node", node, newName.get()).of(down.remove(node)));
+        problems.add(
+            Causes.of(context, "renamed node", node, newName.get()).withPods(down.remove(node)));
       } else if (down.get(node).stream().allMatch(this::isInSync)) {
         problems.add(Causes.of(context, "silent K3s", node)
-            .of(down.remove(node))
+            .withPods(down.remove(node))
             .seen(context.nodes().readyMessage(node)));
       }
     }
     if (!down.isEmpty()) {
       List<String> pods = down.values().stream().flatMap(List::stream).toList();
-      problems.add(down(List.copyOf(down.keySet())).of(pods));
+      problems.add(diagnoseUnreadyNodes(List.copyOf(down.keySet())).withPods(pods));
     }
-    notReady(pod -> context.nodeOf(pod).filter(context.nodes()::isRemoved).isPresent())
+    unreadyPodsByNode(
+            pod -> context.nodeOf(pod).filter(context.nodes()::isRemoved).isPresent())
         .forEach((node, pods) ->
-            problems.add(Causes.of(context, "removed node", node).of(pods)));
-    problems.addAll(unreachable());
-    problems.addAll(evicting());
+            problems.add(Causes.of(context, "removed node", node).withPods(pods)));
+    problems.addAll(diagnoseUnreachableNodes());
+    problems.addAll(diagnoseEvictions());
     return problems;
   }
 
   /** Returns the matching unready pods, grouped by Kubernetes node. */
-  private Map<String, List<String>> notReady(Predicate<PodState> wanted) {
+  private Map<String, List<String>> unreadyPodsByNode(Predicate<PodState> wanted) {
     Map<String, List<String>> byNode = new TreeMap<>();
     for (PodState pod : context.pods(each -> !each.isReady() && wanted.test(each))) {
       String node = context.nodeOf(pod).orElse("");
@@ -54,23 +56,23 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * Reports ready pods on unreachable Kubernetes nodes. Kubernetes takes 40 to 50 seconds to notice
    * a failed node.
    */
-  private List<Problem> unreachable() {
+  private List<Problem> diagnoseUnreachableNodes() {
     List<PodState> pods = context.pods(pod -> kafka.unreachable().containsKey(pod.name()));
     if (pods.isEmpty()) {
       return List.of();
     }
     List<String> nodes =
         pods.stream().map(PodState::nodeName).distinct().sorted().toList();
-    String subject = Placeholders.subject(nodes, "does", "do");
+    String subject = Placeholders.nodesWithVerb(nodes, "does", "do");
     return List.of(Causes.of(context, "unreachable node", subject)
-        .of(PodState.names(pods))
+        .withPods(PodState.names(pods))
         .seen(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
   }
 
-  private List<Problem> evicting() {
+  private List<Problem> diagnoseEvictions() {
     List<Problem> problems = new ArrayList<>();
     for (String pressure : List.of("DiskPressure", "MemoryPressure", "PIDPressure")) {
-      List<String> nodes = context.nodes().withCondition(pressure);
+      List<String> nodes = context.nodes().nodesWithCondition(pressure);
       List<PodState> pods =
           context.pods(pod -> context.nodeOf(pod).filter(nodes::contains).isPresent());
       List<PodState> evicted = pods.stream()
@@ -82,10 +84,10 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
           KnownError.match("node", pressure, context::placeholderValue).orElseThrow();
       if (!evicted.isEmpty()) {
         problems.add(problem
-            .of(PodState.names(evicted), "cannot run there")
-            .seen(evicted.get(0).status("message")));
+            .withPods(PodState.names(evicted), "cannot run there")
+            .seen(evicted.get(0).statusField("message")));
       } else if (!ready.isEmpty()) {
-        problems.add(problem.withSeverity(Severity.WARNING).of(ready, "may be evicted"));
+        problems.add(problem.withSeverity(Severity.WARNING).withPods(ready, "may be evicted"));
       }
     }
     return problems;
@@ -95,7 +97,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    * Reports Kubernetes nodes that are not ready. A node counts as down if its kubelet has stopped
    * reporting; otherwise the kubelet's error is shown.
    */
-  private Problem down(List<String> names) {
+  private Problem diagnoseUnreadyNodes(List<String> names) {
     boolean isOne = names.size() == 1;
     boolean isSilent = names.stream().noneMatch(context.nodes()::isReporting);
     boolean isDeleted = context.pods().stream()
@@ -103,7 +105,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     return Causes.of(
             context,
             isSilent ? "node down" : "node not ready",
-            Phrase.counted("Node", names) + (isOne ? " is" : " are"),
+            Phrase.nounWithNames("Node", names) + (isOne ? " is" : " are"),
             isOne ? "it" : "one of them",
             isDeleted ? ". Until then, deleted pods are stuck in Terminating" : "",
             isOne ? "it is" : "they are")
@@ -121,8 +123,8 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
    */
   private boolean isOnUnresponsiveNode(PodState pod) {
     return !context.nodes().isKnown()
-        && pod.is("ContainersReady")
-        && !pod.is("Ready")
-        && context.live().event(pod.object(), "NodeNotReady").isPresent();
+        && pod.isConditionTrue("ContainersReady")
+        && !pod.isConditionTrue("Ready")
+        && context.live().findLatestEvent(pod.object(), "NodeNotReady").isPresent();
   }
 }

@@ -65,7 +65,9 @@ final class ObjectComparison {
     if (expected instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
         compare(
-            with(path, entry.name()), entry.value(), live == null ? null : live.at(entry.name()));
+            appendToPath(path, entry.name()),
+            entry.value(),
+            live == null ? null : live.at(entry.name()));
       }
     } else if (expected instanceof YamlList list) {
       compareLists(path, list.items(), live == null ? List.of() : live.itemsAt());
@@ -84,14 +86,14 @@ final class ObjectComparison {
       if (expectedItems.size() == expected.size() && liveItems.size() == live.size()) {
         expectedItems.forEach((name, value) -> {
           if (liveItems.containsKey(name)) {
-            compare(with(path, name), value, liveItems.get(name));
+            compare(appendToPath(path, name), value, liveItems.get(name));
           } else {
-            add(with(path, name), "", "there");
+            add(appendToPath(path, name), "", "there");
           }
         });
         liveItems.keySet().stream()
             .filter(name -> !expectedItems.containsKey(name))
-            .forEach(name -> add(with(path, name), "there", ""));
+            .forEach(name -> add(appendToPath(path, name), "there", ""));
         return;
       }
     }
@@ -100,7 +102,7 @@ final class ObjectComparison {
       return;
     }
     for (int i = 0; i < expected.size(); i++) {
-      compare(with(path, Integer.toString(i)), expected.get(i), live.get(i));
+      compare(appendToPath(path, Integer.toString(i)), expected.get(i), live.get(i));
     }
   }
 
@@ -150,7 +152,7 @@ final class ObjectComparison {
       String liveValue = live.getOrDefault(option, "");
       if (!expectedValue.equals(liveValue)) {
         boolean isShown = catalogue
-            .flatMap(all -> all.broker(option))
+            .flatMap(all -> all.findBrokerProperty(option))
             .map(known -> !known.isPassword())
             .orElse(false);
         add(List.of(option), isShown ? liveValue : "", isShown ? expectedValue : "");
@@ -168,7 +170,7 @@ final class ObjectComparison {
         committed.kind(), committed.name(), String.join(".", steps), live, expected));
   }
 
-  private static List<String> with(List<String> path, String step) {
+  private static List<String> appendToPath(List<String> path, String step) {
     return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 }

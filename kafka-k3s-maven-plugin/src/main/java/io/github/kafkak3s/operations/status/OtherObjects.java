@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The result of checking that certain committed objects exist. It covers objects that {@code
- * status} does not compare field by field, such as Traefik routes, Certificates and admission
- * policies.
+ * The result of checking that certain committed objects exist. It covers objects that
+ * {@code status} does not compare field by field, such as Traefik routes, Certificates and
+ * admission policies.
  *
  * @param missing the objects that do not exist
  * @param unknownKinds the kinds that could not be queried
@@ -40,7 +40,7 @@ record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
       if (answer.error().isEmpty() || answer.isUnknownKind()) {
         List<String> existing = answer.text().lines().toList();
         objects.stream()
-            .filter(object -> !existing.contains(reference(object)))
+            .filter(object -> !existing.contains(kubectlNameOf(object)))
             .forEach(missing::add);
       } else {
         unknown.add(objects.get(0).kind());
@@ -67,16 +67,17 @@ record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
     if (!first.is("Secret")) {
       return context
           .queries()
-          .existing(
-              first.namespace(), objects.stream().map(OtherObjects::reference).toList());
+          .findExistingObjects(
+              first.namespace(),
+              objects.stream().map(OtherObjects::kubectlNameOf).toList());
     }
     // List Secrets as a table, because kubectl fetches a Secret's content for other output formats,
     // even to print only its name.
-    QueryResult table = context.queries().secrets();
+    QueryResult table = context.queries().secretNames();
     return table.isEmpty()
             || !K8sObject.maybeSameNamespace(
                 first.namespace(), context.committed().namespace())
-        ? QueryResult.none("not listed")
+        ? QueryResult.failure("not listed")
         : new QueryResult(table.text().replaceAll("(?m)^(\\S+).*", "secret/$1"), table.error());
   }
 
@@ -84,7 +85,7 @@ record OtherObjects(List<K8sObject> missing, Set<String> unknownKinds) {
    * Returns an object's name as kubectl prints it, such as
    * {@code podmonitor.monitoring.coreos.com/kafka}.
    */
-  static String reference(K8sObject object) {
+  static String kubectlNameOf(K8sObject object) {
     return object.kind().toLowerCase(Locale.ROOT)
         + (object.group().isEmpty() ? "" : "." + object.group()) + "/" + object.name();
   }

@@ -28,7 +28,7 @@ record Partition(
    * Returns the replicas that have fallen behind, excluding new replicas that a running
    * reassignment is adding.
    */
-  List<Integer> outOfSync() {
+  List<Integer> outOfSyncReplicas() {
     return replicas.stream()
         .filter(id -> !inSync.contains(id) && !adding.contains(id))
         .toList();
@@ -38,8 +38,8 @@ record Partition(
    * Returns the brokers that can become leader. At least one must come back if the partition is
    * offline.
    */
-  List<Integer> candidates() {
-    return !inSync.isEmpty() ? inSync : !eligible.isEmpty() ? eligible : outOfSync();
+  List<Integer> leaderCandidates() {
+    return !inSync.isEmpty() ? inSync : !eligible.isEmpty() ? eligible : outOfSyncReplicas();
   }
 
   boolean isReadOnly() {
@@ -51,12 +51,12 @@ record Partition(
   }
 
   /** Returns the replication factor before any running reassignment. */
-  int factor() {
+  int replicationFactor() {
     return replicas.size() - adding.size();
   }
 
   /** Returns the replicas after any running reassignment. */
-  List<Integer> target() {
+  List<Integer> targetReplicas() {
     return replicas.stream().filter(id -> !removing.contains(id)).toList();
   }
 

@@ -15,11 +15,11 @@ final class Phrase {
       return String.join(", ", names.subList(0, MAX_NAMES - 1)) + " and "
           + (names.size() - MAX_NAMES + 1) + " more";
     }
-    return Texts.listed(names);
+    return Texts.joinWithAnd(names);
   }
 
   /** Returns {@code Node a} or {@code Nodes a and b}. */
-  static String counted(String noun, List<String> names) {
+  static String nounWithNames(String noun, List<String> names) {
     return noun + (names.size() == 1 ? " " : "s ") + of(names);
   }
 }

@@ -7,43 +7,46 @@ import java.util.List;
  * placeholder is a name, optionally followed by a space and an argument.
  */
 record Placeholders(StatusContext context) {
-  String value(String placeholder) {
+  String resolve(String placeholder) {
     String[] parts = placeholder.split(" ", 2);
     String argument = parts.length == 1 ? "" : parts[1];
     CommittedManifests committed = context.committed();
     return switch (parts[0]) {
-      case "correct" -> correct(argument, CommittedManifests.APPLY_EDIT);
-      case "setting" -> correct("the option (config) | the option", CommittedManifests.APPLY_EDIT);
+      case "correct" -> correctionAdvice(argument, CommittedManifests.APPLY_EDIT);
+      case "setting" ->
+        correctionAdvice("the option (config) | the option", CommittedManifests.APPLY_EDIT);
       case "class" ->
-        correct(
+        correctionAdvice(
             "storage.class of the node pool | storageClassName",
-            CommittedManifests.applyEdit(" -Dkafka-k3s.accept=KK9506"));
+            CommittedManifests.applyEditAdvice(" -Dkafka-k3s.accept=KK9506"));
       case "edit" ->
-        alternative(argument) + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT : "");
-      case "renew" -> new PodDeletion(context).afterExpiry(Times.ofMessage(argument));
-      case "nodes" -> subject(context.nodes().withCondition(argument), "has", "have");
+        chooseAlternative(argument)
+            + (committed.isGenerated() ? CommittedManifests.APPLY_EDIT : "");
+      case "renew" ->
+        new PodDeletion(context).adviceAfterCertificateExpiry(Times.parseCertificateDate(argument));
+      case "nodes" -> nodesWithVerb(context.nodes().nodesWithCondition(argument), "has", "have");
       case "kubectl" ->
         "kubectl" + (committed.namespace().isEmpty() ? "" : " -n " + committed.namespace());
-      case "refresh" -> refresh();
+      case "refresh" -> secretRefreshAdvice();
       case "apply" -> committed.applyCommand();
       case "namespace" -> committed.namespace();
-      case "restart" -> new PodDeletion(context).rollingRestart();
+      case "restart" -> new PodDeletion(context).rollingRestartAdvice();
       case "unready" ->
-        new PodDeletion(context).deleteFirstSafe(context.pods(pod -> !pod.isReady()));
+        new PodDeletion(context).safeDeletionAdvice(context.pods(pod -> !pod.isReady()));
       default -> throw new IllegalArgumentException(placeholder);
     };
   }
 
-  private String correct(String fields, String applyEdit) {
+  private String correctionAdvice(String fields, String applyEdit) {
     CommittedManifests committed = context.committed();
-    return "correct " + alternative(fields)
+    return "correct " + chooseAlternative(fields)
         + (committed.isGenerated() ? applyEdit : " in " + committed.directory() + " and apply it");
   }
 
   /**
    * Selects the first part of {@code A | B} for generated manifests, and the last part otherwise.
    */
-  private String alternative(String argument) {
+  private String chooseAlternative(String argument) {
     String[] parts = argument.split(" \\| ");
     return parts[context.committed().isGenerated() ? 0 : parts.length - 1];
   }
@@ -52,15 +55,15 @@ record Placeholders(StatusContext context) {
    * Returns advice on when a corrected Secret reaches the pods. The advice includes a command that
    * annotates the pods, which makes the kubelet refresh their volumes immediately.
    */
-  private String refresh() {
+  private String secretRefreshAdvice() {
     return "A corrected Secret reaches the pods, and this goal, within 90 seconds; at once after "
-        + context.kubectl("annotate pod " + String.join(" ", PodState.names(context.pods()))
+        + context.kubectlCommand("annotate pod " + String.join(" ", PodState.names(context.pods()))
             + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());
   }
 
   /** Returns the subject and verb of a sentence about Kubernetes nodes. */
-  static String subject(List<String> nodes, String one, String several) {
-    return (nodes.isEmpty() ? "A node" : Phrase.counted("Node", nodes)) + " "
+  static String nodesWithVerb(List<String> nodes, String one, String several) {
+    return (nodes.isEmpty() ? "A node" : Phrase.nounWithNames("Node", nodes)) + " "
         + (nodes.size() > 1 ? several : one);
   }
 }

@@ -22,7 +22,7 @@ record PodDeletion(StatusContext context) {
    * Returns the command that deletes the first pod that is safe to delete, or the reason why none
    * is.
    */
-  String deleteFirstSafe(List<PodState> pods) {
+  String safeDeletionAdvice(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
     if (left.isEmpty()) {
       return "run this goal again";
@@ -30,7 +30,7 @@ record PodDeletion(StatusContext context) {
     return left.stream()
         .filter(pod -> deletionImpact(pod).isEmpty())
         .findFirst()
-        .map(pod -> "run " + delete(List.of(pod)) + downtimeWarning(pod))
+        .map(pod -> "run " + deletePodsCommand(List.of(pod)) + downtimeWarning(pod))
         .orElseGet(() -> waitAdvice(left.get(0), deletionImpact(left.get(0)).orElseThrow()));
   }
 
@@ -38,9 +38,9 @@ record PodDeletion(StatusContext context) {
    * Returns the commands that replace a pod's disk with an empty disk, or the reason why its data
    * is still needed.
    */
-  String deleteWithDisk(PodState pod) {
+  String diskReplacementAdvice(PodState pod) {
     DiskDeletion disk = new DiskDeletion(context);
-    Optional<String> obstacle = disk.obstacle(pod);
+    Optional<String> obstacle = disk.findObstacleToDeletion(pod);
     if (obstacle.isPresent()) {
       return obstacle.get();
     }
@@ -49,34 +49,36 @@ record PodDeletion(StatusContext context) {
         .filter(claim -> !PodState.isDeleted(claim))
         .map(K8sObject::name)
         .toList();
-    String first = claims.isEmpty() ? "" : claims(claims) + " --wait=false; ";
+    String first = claims.isEmpty() ? "" : deletePvcsCommand(claims) + " --wait=false; ";
     return deletionImpact(pod)
         .map(loss -> waitAdvice(pod, loss))
-        .orElse("run " + first + delete(List.of(pod)) + disk.warning(List.of(pod.name())));
+        .orElse("run " + first + deletePodsCommand(List.of(pod))
+            + disk.dataLossWarning(List.of(pod.name())));
   }
 
   /**
    * Returns the commands that delete PVCs. If there is an admission policy, they first add the
    * annotation that it requires.
    */
-  String claims(List<String> names) {
+  String deletePvcsCommand(List<String> names) {
     String claims = "pvc " + String.join(" ", names);
-    String mark = context.kubectl("annotate " + claims + " kafka-k3s/delete=yes; ");
-    return (context.committed().has("ValidatingAdmissionPolicy") ? mark : "")
-        + context.kubectl("delete " + claims);
+    String mark = context.kubectlCommand("annotate " + claims + " kafka-k3s/delete=yes; ");
+    return (context.committed().hasKind("ValidatingAdmissionPolicy") ? mark : "")
+        + context.kubectlCommand("delete " + claims);
   }
 
   /** Returns the command that deletes unscheduled pods. This is safe because they never ran. */
-  String unscheduled(List<PodState> pods) {
-    return delete(pods.stream().filter(pod -> pod.nodeName().isEmpty()).toList());
+  String deleteUnscheduledPodsCommand(List<PodState> pods) {
+    return deletePodsCommand(
+        pods.stream().filter(pod -> pod.nodeName().isEmpty()).toList());
   }
 
   /** Returns instructions for a rolling restart. */
-  String rollingRestart() {
+  String rollingRestartAdvice() {
     String restart = context.committed().isGenerated()
         ? "set restart to a new value" + CommittedManifests.APPLY_EDIT
-        : context.committed().kafka().stream()
-            .map(each -> restart(each.object()))
+        : context.committed().selectKafkaResources().stream()
+            .map(each -> restartCommand(each.object()))
             .collect(Collectors.joining("; "));
     return context.pods().stream()
         .filter(PodState::isReady)
@@ -90,10 +92,10 @@ record PodDeletion(StatusContext context) {
    * Returns the command that restarts a workload's pods. With Flux, uses a field manager that Flux
    * does not revert.
    */
-  String restart(K8sObject workload) {
+  String restartCommand(K8sObject workload) {
     boolean isFlux = GitOps.of(context.live()).filter(GitOps::isFlux).isPresent();
-    return context.kubectl("rollout restart " + workload.kind().toLowerCase(Locale.ROOT) + "/"
-        + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
+    return context.kubectlCommand("rollout restart " + workload.kind().toLowerCase(Locale.ROOT)
+        + "/" + workload.name() + (isFlux ? " --field-manager=flux-client-side-apply" : ""));
   }
 
   /**
@@ -101,7 +103,7 @@ record PodDeletion(StatusContext context) {
    * expired certificate, but a dedicated controller can. Controllers that started before the first
    * recovered broker may therefore still use the expired certificate.
    */
-  String afterExpiry(Optional<Instant> expiry) {
+  String adviceAfterCertificateExpiry(Optional<Instant> expiry) {
     boolean isRenewed = context
         .mountedCertificate()
         .filter(each -> each.getNotAfter().toInstant().isAfter(context.time()))
@@ -120,9 +122,9 @@ record PodDeletion(StatusContext context) {
         .filter(start -> start.isBefore(isBroker(pod) ? end : renewed))
         .isPresent());
     return isRenewed
-        ? "the Secret is renewed; " + restartTogether(old)
+        ? "the Secret is renewed; " + simultaneousRestartAdvice(old)
         : "renew it, then "
-            + restartTogether(old.isEmpty() ? context.pods(PodState::isServing) : old);
+            + simultaneousRestartAdvice(old.isEmpty() ? context.pods(PodState::isServing) : old);
   }
 
   /**
@@ -130,18 +132,18 @@ record PodDeletion(StatusContext context) {
    * accept no new connections anyway, and in a rolling restart the first restarted pod would reject
    * connections from the other pods.
    */
-  String restartTogether(List<PodState> pods) {
+  String simultaneousRestartAdvice(List<PodState> pods) {
     return pods.isEmpty()
         ? "wait: the pods that are not ready read the Secret at their next start"
         : "restart the pods with the expired certificate together, since new pods reject it: "
-            + delete(pods) + ". Their clients wait until they are ready again";
+            + deletePodsCommand(pods) + ". Their clients wait until they are ready again";
   }
 
   /**
    * Extends a pod's error with the effect that a running or suggested rolling update has on other
    * pods.
    */
-  Problem inRollout(PodState pod, Problem problem) {
+  Problem withRolloutAdvice(PodState pod, Problem problem) {
     if (!problem.isError()) {
       return problem;
     }
@@ -178,7 +180,7 @@ record PodDeletion(StatusContext context) {
     if (pod.isFailing()) {
       return Optional.empty();
     }
-    boolean isStarting = pod.running().isPresent()
+    boolean isStarting = pod.runningContainer().isPresent()
         ? !context.isOlder(pod.runningSince(), START_MINUTES)
         : context.isNew(pod.object(), START_MINUTES);
     boolean isWell = context.warnings(context.log(pod)).stream()
@@ -188,11 +190,11 @@ record PodDeletion(StatusContext context) {
     }
     if (!pod.isServing()) {
       // The pod serves no clients, but its vote may be needed to keep the leader.
-      return pod.running().isPresent() && context.hasLeader()
+      return pod.runningContainer().isPresent() && context.hasLeader()
           ? majorityLoss(pod)
           : Optional.empty();
     }
-    return majorityLoss(pod).or(() -> replicas(pod)).or(() -> replacementFailure(pod));
+    return majorityLoss(pod).or(() -> describeReplicaRisk(pod)).or(() -> replacementFailure(pod));
   }
 
   private Optional<String> majorityLoss(PodState pod) {
@@ -205,11 +207,11 @@ record PodDeletion(StatusContext context) {
         : Optional.empty();
   }
 
-  private Optional<String> replicas(PodState pod) {
-    List<String> needed = partitions(
+  private Optional<String> describeReplicaRisk(PodState pod) {
+    List<String> needed = matchingPartitionNames(
         pod,
         (each, id) -> each.inSync().contains(id)
-            && !each.outOfSync().isEmpty()
+            && !each.outOfSyncReplicas().isEmpty()
             && each.inSync().size() <= each.minimum());
     if (!needed.isEmpty()) {
       return Optional.of("too few replicas of " + Phrase.of(needed) + " are in sync");
@@ -242,14 +244,15 @@ record PodDeletion(StatusContext context) {
   private String downtimeWarning(PodState pod) {
     List<String> controllers = context.controllers().all();
     boolean isNeeded = controllers.size() <= 2 && controllers.contains(pod.name())
-        || !partitions(
+        || !matchingPartitionNames(
                 pod,
                 (each, id) -> each.inSync().contains(id) && each.inSync().size() <= each.minimum())
             .isEmpty();
     return pod.isServing() && isNeeded ? ". Clients cannot write until it is back" : "";
   }
 
-  private List<String> partitions(PodState pod, BiPredicate<Partition, Integer> withBroker) {
+  private List<String> matchingPartitionNames(
+      PodState pod, BiPredicate<Partition, Integer> withBroker) {
     return context.committed().nodeId(pod.name()).stream()
         .flatMap(id -> context.kafka().partitions(each -> withBroker.test(each, id)).stream())
         .map(Partition::name)
@@ -264,7 +267,7 @@ record PodDeletion(StatusContext context) {
     return "leave " + pod.name() + " alone for now, and run this goal again. If it stops, " + loss;
   }
 
-  private String delete(List<PodState> pods) {
-    return context.kubectl("delete pod " + String.join(" ", PodState.names(pods)));
+  private String deletePodsCommand(List<PodState> pods) {
+    return context.kubectlCommand("delete pod " + String.join(" ", PodState.names(pods)));
   }
 }

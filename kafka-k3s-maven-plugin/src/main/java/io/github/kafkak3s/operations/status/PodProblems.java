@@ -13,41 +13,42 @@ record PodProblems(StatusContext context) {
   private static final String CANNOT_START = "cannot start";
 
   /** Returns the problem of a pod that is not ready. */
-  Problem of(PodState pod) {
+  Problem diagnoseUnreadyPod(PodState pod) {
     // A deleted pod also has phase Failed once Kafka exits on the signal.
     if (pod.phase().equals("Failed") && (!pod.isTerminating() || pod.isEvicted())) {
-      return withPod(pod, stopped(pod), "will be recreated");
+      return withPod(pod, diagnoseStoppedPod(pod), "will be recreated");
     }
     if (pod.nodeName().isEmpty()) {
-      return withPod(pod, new SchedulingProblems(context).of(pod), "cannot be scheduled");
+      return withPod(
+          pod, new SchedulingProblems(context).diagnoseUnscheduledPod(pod), "cannot be scheduled");
     }
     if (pod.isTerminating()) {
       return withPod(
           pod,
-          terminating(pod),
+          diagnoseTerminatingPod(pod),
           willBeRecreated(pod)
               ? "will be replaced after that"
               : "will not be replaced, as committed");
     }
     for (ContainerState container : pod.containers()) {
       if (!container.isDone()) {
-        return of(pod, container);
+        return diagnoseUnreadyPod(pod, container);
       }
     }
-    return pod.containers().isEmpty() ? setUp(pod) : notReady(pod);
+    return pod.containers().isEmpty() ? diagnosePodSetup(pod) : diagnoseFailingReadiness(pod);
   }
 
   /** Returns the problem of a ready pod: a deleted PVC, or restarts that may recur. */
-  Optional<Problem> ofReady(PodState pod) {
+  Optional<Problem> diagnoseReadyPod(PodState pod) {
     for (ContainerState container : pod.containers()) {
       Optional<Termination> end = container
-          .lastTerminated()
+          .lastTermination()
           .filter(Termination::isFailure)
           .filter(each -> !context.isOlder(each.time(), 60));
       boolean isRecurring = container.restarts() >= ContainerState.MANY_RESTARTS
           || end.map(each -> each.reason().equals("OOMKilled")).orElse(false);
       if (!container.isInit() && end.isPresent() && isRecurring) {
-        return failed(pod, container, end.get())
+        return diagnoseContainerFailure(pod, container, end.get())
             .map(each -> withPod(
                 pod,
                 each.withSeverity(Severity.WARNING),
@@ -55,7 +56,7 @@ record PodProblems(StatusContext context) {
       }
     }
     return new VolumeProblems(context)
-        .of(pod)
+        .diagnoseVolumes(pod)
         .map(each -> withPod(pod, each, "will lose the disk at the next restart"));
   }
 
@@ -63,11 +64,12 @@ record PodProblems(StatusContext context) {
    * Returns why a container's process failed, or empty if the restarted process has since overcome
    * that failure.
    */
-  private Optional<Problem> failed(PodState pod, ContainerState container, Termination end) {
+  private Optional<Problem> diagnoseContainerFailure(
+      PodState pod, ContainerState container, Termination end) {
     if (container.hasOutlivedFailure(context.time())) {
       return Optional.empty();
     }
-    Problem problem = new ProcessProblems(context).failed(pod, container, end);
+    Problem problem = new ProcessProblems(context).diagnoseFailure(pod, container, end);
     boolean isReplaced = Stream.concat(problem.facts().quoted().stream(), problem.seen().stream())
             .anyMatch(FailureLog::isTlsError)
         && context.hasNewerCertificate(pod, end);
@@ -87,13 +89,13 @@ record PodProblems(StatusContext context) {
     if (!isCorrected) {
       return Optional.of(problem);
     }
-    String delete = new PodDeletion(context).deleteFirstSafe(List.of(pod));
+    String delete = new PodDeletion(context).safeDeletionAdvice(List.of(pod));
     return Optional.of(Causes.of(context, "corrected Secret", delete)
         .seen(end.time().orElse(Instant.MIN), problem.what()));
   }
 
   private static Problem withPod(PodState pod, Problem problem, String effect) {
-    return problem.of(List.of(pod.name()), effect);
+    return problem.withPods(List.of(pod.name()), effect);
   }
 
   /** Returns whether the StatefulSet will recreate the pod. */
@@ -103,56 +105,61 @@ record PodProblems(StatusContext context) {
             each -> pod.ordinal() < each.firstOrdinal() + LiveObjects.replicas(each.object()));
   }
 
-  private Problem terminating(PodState pod) {
+  private Problem diagnoseTerminatingPod(PodState pod) {
     return context.isOverdue(pod)
         ? Causes.of(context, "stuck in Terminating", pod.nodeName())
         : Causes.of(context, "terminating");
   }
 
-  private Problem stopped(PodState pod) {
-    String reason = pod.status("reason");
-    String message = pod.status("message");
+  private Problem diagnoseStoppedPod(PodState pod) {
+    String reason = pod.statusField("reason");
+    String message = pod.statusField("message");
     return KnownError.match("node", message, context::placeholderValue)
         .orElseGet(() ->
             Causes.of(context, "stopped", reason.isEmpty() ? "" : ": " + reason, pod.nodeName()))
         .seen(message);
   }
 
-  private Problem setUp(PodState pod) {
-    Problem problem = new StartProblems(context).of(pod);
+  private Problem diagnosePodSetup(PodState pod) {
+    Problem problem = new StartProblems(context).diagnoseStartFailure(pod);
     return withPod(pod, problem, problem.isError() ? CANNOT_START : "cannot run yet");
   }
 
-  private Problem of(PodState pod, ContainerState container) {
+  private Problem diagnoseUnreadyPod(PodState pod, ContainerState container) {
     StartProblems start = new StartProblems(context);
-    Optional<Problem> image = start.ofImage(pod, container);
+    Optional<Problem> image = start.diagnoseImagePull(pod, container);
     if (image.isPresent()) {
       return withPod(pod, image.get(), CANNOT_START);
     }
-    String waiting = container.waitingFor();
+    String waiting = container.waitingReason();
     Optional<Termination> failure = container.failure();
     boolean isSetUp = container.isBeingSetUp();
     if (isSetUp && failure.isEmpty()) {
-      return setUp(pod);
+      return diagnosePodSetup(pod);
     }
     if (!isSetUp && !waiting.isEmpty() && !waiting.equals("CrashLoopBackOff")) {
-      return withPod(pod, start.of(pod, container, container.waitingMessage()), CANNOT_START);
+      return withPod(
+          pod,
+          start.diagnoseStartFailure(pod, container, container.waitingMessage()),
+          CANNOT_START);
     }
-    Optional<Problem> failed = failure.flatMap(end -> failed(pod, container, end));
+    Optional<Problem> failed =
+        failure.flatMap(end -> diagnoseContainerFailure(pod, container, end));
     if (failed.isPresent()) {
       return withPod(pod, failed.get(), "cannot run");
     }
     if (!container.isInit()) {
-      return notReady(pod);
+      return diagnoseFailingReadiness(pod);
     }
-    return withPod(pod, waiting(pod, container), "cannot run before it has completed");
+    return withPod(
+        pod, diagnoseRunningInitContainer(pod, container), "cannot run before it has completed");
   }
 
   /**
    * Reports a running init container. The disk formatter logs a line, starting with the pod name,
    * that states why it is waiting.
    */
-  private Problem waiting(PodState pod, ContainerState container) {
+  private Problem diagnoseRunningInitContainer(PodState pod, ContainerState container) {
     String last = context.log(pod, container, false).lastLine().orElse("").replaceFirst("\\.$", "");
     if (last.contains(" cannot form a new cluster")) {
       return new ErrorContext(context, pod, container.name())
@@ -168,11 +175,11 @@ record PodProblems(StatusContext context) {
         .seen(last);
   }
 
-  private Problem notReady(PodState pod) {
+  private Problem diagnoseFailingReadiness(PodState pod) {
     Problem problem = pod.containers().stream()
         .filter(each -> !each.isInit() && !each.isDone())
         .findFirst()
-        .map(container -> new ProcessProblems(context).notReady(pod, container))
+        .map(container -> new ProcessProblems(context).diagnoseUnreadyContainer(pod, container))
         .orElseGet(() -> Problem.warning("All containers are ready, but the pod is not")
             .seen(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
     String but = problem.isInfo() ? "should not be stopped yet" : "cannot get in sync";

@@ -16,21 +16,22 @@ import java.util.stream.Stream;
 record PodState(K8sObject object, List<ContainerState> containers) {
   static PodState of(K8sObject object) {
     List<ContainerState> containers = new ArrayList<>();
-    add(object, "initContainerStatuses", true, containers);
-    add(object, "containerStatuses", false, containers);
+    addContainerStates(object, "initContainerStatuses", true, containers);
+    addContainerStates(object, "containerStatuses", false, containers);
     return new PodState(object, List.copyOf(containers));
   }
 
-  private static void add(K8sObject pod, String field, boolean isInit, List<ContainerState> to) {
+  private static void addContainerStates(
+      K8sObject pod, String field, boolean isInit, List<ContainerState> to) {
     for (YamlMap status : pod.node().mapsAt("status", field)) {
       String name = status.textAt("name");
-      String policy = spec(pod, name, "restartPolicy");
+      String policy = containerSpecField(pod, name, "restartPolicy");
       to.add(new ContainerState(name, isInit, isInit && policy.equals("Always"), status));
     }
   }
 
   /** Returns a field of a container or init container in a pod spec. */
-  static String spec(K8sObject pod, String container, String... path) {
+  static String containerSpecField(K8sObject pod, String container, String... path) {
     return Stream.of("initContainers", "containers")
         .flatMap(field -> pod.node().itemsAt("spec", field).stream())
         .filter(each -> each.textAt("name").equals(container))
@@ -49,7 +50,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
 
   /** Returns the pod's StatefulSet ordinal, or -1 if its name does not end in a number. */
   int ordinal() {
-    return Digits.number(name().substring(name().lastIndexOf('-') + 1), 6);
+    return Digits.parseOrMinusOne(name().substring(name().lastIndexOf('-') + 1), 6);
   }
 
   /** Returns the pod's Kubernetes node, or an empty string if it is not scheduled. */
@@ -58,16 +59,16 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   /** Returns a field of the pod's {@code status}, such as {@code message}. */
-  String status(String field) {
+  String statusField(String field) {
     return object.node().textAt("status", field);
   }
 
   String phase() {
-    return status("phase");
+    return statusField("phase");
   }
 
   /** Returns the last transition time of a condition. */
-  Optional<Instant> since(String condition) {
+  Optional<Instant> lastTransitionTime(String condition) {
     return condition(object, condition)
         .flatMap(each -> Times.of(each.textAt("lastTransitionTime")));
   }
@@ -83,19 +84,19 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return condition(object, type).map(each -> each.textAt("message"));
   }
 
-  boolean is(String condition) {
-    return is(object, condition);
+  boolean isConditionTrue(String condition) {
+    return isConditionTrue(object, condition);
   }
 
   /** Returns whether a condition of an object is true. */
-  static boolean is(K8sObject object, String condition) {
+  static boolean isConditionTrue(K8sObject object, String condition) {
     return condition(object, condition)
         .map(each -> each.textAt("status").equals("True"))
         .orElse(false);
   }
 
   boolean isReady() {
-    return is("Ready") && !isTerminating();
+    return isConditionTrue("Ready") && !isTerminating();
   }
 
   /**
@@ -104,7 +105,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   boolean isServing() {
     return isReady()
         || !isTerminating()
-            && !is("ContainersReady")
+            && !isConditionTrue("ContainersReady")
             && containers.stream().anyMatch(each -> !each.isInit() && each.hasStarted());
   }
 
@@ -116,7 +117,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   boolean isEvicted() {
-    return phase().equals("Failed") && status("reason").equals("Evicted");
+    return phase().equals("Failed") && statusField("reason").equals("Evicted");
   }
 
   boolean isTerminating() {
@@ -129,7 +130,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   Optional<Instant> readySince() {
-    return isReady() ? since("Ready") : Optional.empty();
+    return isReady() ? lastTransitionTime("Ready") : Optional.empty();
   }
 
   int restarts() {
@@ -165,7 +166,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   /** Returns the names of the PVCs that the pod mounts. */
-  List<String> claims() {
+  List<String> pvcNames() {
     return requiredObjects("PersistentVolumeClaim");
   }
 
@@ -181,7 +182,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   /** Returns the first running container that is not an init container. */
-  Optional<ContainerState> running() {
+  Optional<ContainerState> runningContainer() {
     return containers.stream()
         .filter(each -> !each.isInit() && each.runningSince().isPresent())
         .findFirst();
@@ -191,7 +192,9 @@ record PodState(K8sObject object, List<ContainerState> containers) {
    * Returns when the main process started, or empty if it is not running or the pod is terminating.
    */
   Optional<Instant> runningSince() {
-    return running().filter(each -> !isTerminating()).flatMap(ContainerState::runningSince);
+    return runningContainer()
+        .filter(each -> !isTerminating())
+        .flatMap(ContainerState::runningSince);
   }
 
   /** Returns whether the pod's status shows that it will not become ready without intervention. */

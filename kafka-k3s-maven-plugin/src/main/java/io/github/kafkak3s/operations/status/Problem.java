@@ -74,16 +74,16 @@ public record Problem(
    * Returns a copy with the given pods and effect, for example {@code of(List.of("kafka-0"),
    * "cannot start")}.
    */
-  Problem of(List<String> names, String newEffect) {
+  Problem withPods(List<String> names, String newEffect) {
     return new Problem(severity, what, names, newEffect, seen, help, rule, facts);
   }
 
-  Problem of(List<String> names) {
-    return of(names, effect);
+  Problem withPods(List<String> names) {
+    return withPods(names, effect);
   }
 
   Problem effect(String newEffect) {
-    return of(pods, newEffect);
+    return withPods(pods, newEffect);
   }
 
   Problem seen(Event event) {
@@ -104,7 +104,7 @@ public record Problem(
   Problem seen(String words) {
     List<String> more = new ArrayList<>(seen);
     for (String line : words.strip().split("\\R")) {
-      String shown = printable(line);
+      String shown = escapeAndTruncate(line);
       if (!shown.isEmpty() && !more.contains(shown) && !what.contains(shown)) {
         more.add(shown);
       }
@@ -142,7 +142,7 @@ public record Problem(
     return new Problem(severity, what, pods, effect, seen, help, rule, other);
   }
 
-  Problem quoting(List<String> values) {
+  Problem withQuotedValues(List<String> values) {
     return with(new Facts(facts.traits(), values, facts.drift()));
   }
 
@@ -152,7 +152,7 @@ public record Problem(
    *
    * @param field the path of the field; empty for an object that does not exist
    */
-  Problem explaining(String kind, String name, String field) {
+  Problem withExplainedDifference(String kind, String name, String field) {
     return with(new Facts(
         facts.traits(), facts.quoted(), List.of(new FieldDifference(kind, name, field, "", ""))));
   }
@@ -162,8 +162,8 @@ public record Problem(
   }
 
   /** Makes a line safe to print by escaping control characters and truncating it. */
-  static String printable(String line) {
-    String visible = Texts.visible(line.strip());
+  static String escapeAndTruncate(String line) {
+    String visible = Texts.escapeInvisible(line.strip());
     return visible.codePointCount(0, visible.length()) <= MAX_LENGTH
         ? visible
         : visible.substring(0, visible.offsetByCodePoints(0, MAX_LENGTH)) + "…";
@@ -175,18 +175,18 @@ public record Problem(
   Problem merge(Problem same) {
     List<String> all =
         Stream.concat(pods.stream(), same.pods.stream()).distinct().toList();
-    return (isAsSevereAs(same.severity) ? this : same).of(all, effect);
+    return (isAsSevereAs(same.severity) ? this : same).withPods(all, effect);
   }
 
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add(Texts.visible(what));
+    lines.add(Texts.escapeInvisible(what));
     if (!pods.isEmpty() && !effect.isEmpty()) {
-      lines.add("  happens: " + Texts.visible(Phrase.of(pods) + " " + effect));
+      lines.add("  happens: " + Texts.escapeInvisible(Phrase.of(pods) + " " + effect));
     }
     seen.forEach(words -> lines.add("  seen: " + words));
     if (!help.isEmpty()) {
-      lines.add("  help: " + Texts.visible(help));
+      lines.add("  help: " + Texts.escapeInvisible(help));
     }
     return lines;
   }

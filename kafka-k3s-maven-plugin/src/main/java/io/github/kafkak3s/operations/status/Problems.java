@@ -36,7 +36,7 @@ final class Problems {
   }
 
   /** Returns the pods with a problem that is at least this severe. */
-  List<String> pods(Severity severity) {
+  List<String> podsWithProblems(Severity severity) {
     return found.stream()
         .filter(each -> each.isAsSevereAs(severity))
         .flatMap(each -> each.pods().stream())
@@ -49,7 +49,7 @@ final class Problems {
   }
 
   /** Returns the pods that have an info-level problem, which means that they are still starting. */
-  List<String> starting() {
+  List<String> startingPods() {
     return found.stream()
         .filter(Problem::isInfo)
         .flatMap(each -> each.pods().stream())
@@ -60,7 +60,7 @@ final class Problems {
    * Appends the given causes after the problems found so far, which are more certain. Then moves
    * the problems that match {@code isEffect} to the end.
    */
-  void addAbove(Predicate<Problem> isEffect, List<Problem> causes) {
+  void addCausesBeforeEffects(Predicate<Problem> isEffect, List<Problem> causes) {
     if (!causes.isEmpty()) {
       found.addAll(causes);
       found.sort(Comparator.comparing(isEffect::test));

@@ -27,20 +27,21 @@ record ProcessProblems(StatusContext context) {
   private static final Pattern SETTING_NAME = Pattern.compile("[a-z]+(\\.[a-z]+)+");
 
   /** Returns why a process failed. */
-  Problem failed(PodState pod, ContainerState container, Termination end) {
+  Problem diagnoseFailure(PodState pod, ContainerState container, Termination end) {
     if (end.reason().equals("OOMKilled")) {
-      return outOfMemory(pod, container);
+      return diagnoseOomKill(pod, container);
     }
     if (end.reason().equals("StartError") || end.reason().equals("ContainerCannotRun")) {
-      return new StartProblems(context).of(pod, container, end.message());
+      return new StartProblems(context).diagnoseStartFailure(pod, container, end.message());
     }
     FailureLog log = failureLog(pod, container);
-    Optional<String> reason = log.reason().or(() -> new FailureLog(end.message()).reason());
+    Optional<String> reason =
+        log.findFailureReason().or(() -> new FailureLog(end.message()).findFailureReason());
     Optional<Problem> warning = context.warnings(log).stream()
         .findFirst()
-        .map(words -> running(pod, container, words).withSeverity(Severity.ERROR));
+        .map(words -> diagnoseLoggedWarning(pod, container, words).withSeverity(Severity.ERROR));
     boolean isKilled = end.exitCode() == 137 || end.exitCode() == 143;
-    Optional<Problem> probe = isKilled ? killedByProbe(pod, container) : Optional.empty();
+    Optional<Problem> probe = isKilled ? diagnoseProbeKill(pod, container) : Optional.empty();
     if (probe.isPresent()) {
       // Prefer a logged warning as the cause, because a process that is waiting for its peers fails
       // its probe however long the probe timeout is.
@@ -53,26 +54,27 @@ record ProcessProblems(StatusContext context) {
     }
     String message = end.message().strip();
     if (reason.isPresent() || !message.isEmpty()) {
-      return failed(pod, container, reason.orElse(message));
+      return diagnoseFailure(pod, container, reason.orElse(message));
     }
     if (end.exitCode() == 137) {
       return Causes.of(context, "killed", container.name(), pod.nodeName());
     }
-    String last = log.lastLine().map(line -> ": " + Problem.printable(line)).orElse("");
+    String last =
+        log.lastLine().map(line -> ": " + Problem.escapeAndTruncate(line)).orElse("");
     return Causes.of(context, "exit", pod.name(), container.name(), end.exitCode(), last);
   }
 
-  private Problem failed(PodState pod, ContainerState container, String reason) {
+  private Problem diagnoseFailure(PodState pod, ContainerState container, String reason) {
     String name = container.name();
     Optional<KafkaNode> node = context.committed().node(pod.name());
     boolean isKafka = node.isPresent() && node.get().container().name().equals(name);
     String effect = isKafka ? "Kafka does not start: " : "Container " + name + " fails: ";
-    return explained(pod, name, reason, effect, "logs --previous ");
+    return explainLogMessage(pod, name, reason, effect, "logs --previous ");
   }
 
   /** Returns the problem behind a repeated warning of a running container. */
-  Problem running(PodState pod, ContainerState container, String warning) {
-    return explained(pod, container.name(), warning, "Kafka runs with an error: ", "logs ")
+  Problem diagnoseLoggedWarning(PodState pod, ContainerState container, String warning) {
+    return explainLogMessage(pod, container.name(), warning, "Kafka runs with an error: ", "logs ")
         .withSeverity(Severity.WARNING);
   }
 
@@ -82,41 +84,45 @@ record ProcessProblems(StatusContext context) {
    * @param effect the prefix of the problem text if the cause is unknown
    * @param log the kubectl arguments that print the full log
    */
-  Problem explained(PodState pod, String container, String reason, String effect, String log) {
-    String text = effect + Problem.printable(reason.replaceFirst("^requirement failed: ", ""));
+  Problem explainLogMessage(
+      PodState pod, String container, String reason, String effect, String log) {
+    String text =
+        effect + Problem.escapeAndTruncate(reason.replaceFirst("^requirement failed: ", ""));
     String arguments = log + pod.name() + (container.isEmpty() ? "" : " -c " + container);
-    String unknown = namesOption(pod, reason) ? "wrong setting" : "unknown error";
-    return service(reason)
+    String unknown = mentionsKafkaSetting(pod, reason) ? "wrong setting" : "unknown error";
+    return diagnoseMissingService(reason)
         .or(() -> new ErrorContext(context, pod, container).explain("kafka", reason, text))
         .orElseGet(() -> Causes.of(context, unknown, text, arguments))
         .seen(reason);
   }
 
-  private boolean namesOption(PodState pod, String reason) {
+  private boolean mentionsKafkaSetting(PodState pod, String reason) {
     return context.committed().node(pod.name()).stream()
         .anyMatch(node -> SETTING_NAME
             .matcher(reason)
             .results()
-            .anyMatch(name -> node.declared().catalogue().broker(name.group()).isPresent()));
+            .anyMatch(name ->
+                node.declared().catalogue().findBrokerProperty(name.group()).isPresent()));
   }
 
   /** Reports a missing headless Service, without which pod host names do not resolve. */
-  private Optional<Problem> service(String reason) {
+  private Optional<Problem> diagnoseMissingService(String reason) {
     return context.committed().bundle().services().stream()
         .map(Service::name)
         .filter(name -> reason.contains("UnknownHost") && reason.contains("." + name + "."))
         .filter(name -> context.isMissing("Service", name))
         .findFirst()
-        .map(name -> new MissingObjectProblems(context).object("Service", name));
+        .map(name -> new MissingObjectProblems(context).diagnoseMissingObject("Service", name));
   }
 
-  private Problem outOfMemory(PodState pod, ContainerState container) {
-    String limit = PodState.spec(pod.object(), container.name(), "resources", "limits", "memory");
+  private Problem diagnoseOomKill(PodState pod, ContainerState container) {
+    String limit = PodState.containerSpecField(
+        pod.object(), container.name(), "resources", "limits", "memory");
     String available = limit.isEmpty() ? "the node has" : "its limit of " + limit;
     return Causes.of(context, "OOMKilled", container.name(), available);
   }
 
-  private Optional<Problem> killedByProbe(PodState pod, ContainerState container) {
+  private Optional<Problem> diagnoseProbeKill(PodState pod, ContainerState container) {
     return context.live().eventsOf(pod.object()).stream()
         .filter(event -> event.reason().equals("Killing"))
         .map(Event::message)
@@ -128,19 +134,19 @@ record ProcessProblems(StatusContext context) {
   }
 
   /** Returns why a running container is not ready. */
-  Problem notReady(PodState pod, ContainerState container) {
+  Problem diagnoseUnreadyContainer(PodState pod, ContainerState container) {
     Instant start = container.runningSince().orElse(context.time());
 
     FailureLog log = context.log(pod, container, false);
-    Optional<String> conflict = log.conflict();
+    Optional<String> conflict = log.findIdConflict();
     if (conflict.isPresent()) {
-      return failed(pod, container, conflict.get());
+      return diagnoseFailure(pod, container, conflict.get());
     }
     Optional<String> warning = context.warnings(log).stream()
         .filter(each -> !KnownError.mayBeTransient("kafka", each) || isOverdue(pod, each))
         .findFirst();
     if (warning.isPresent()) {
-      return running(pod, container, warning.get()).withSeverity(Severity.ERROR);
+      return diagnoseLoggedWarning(pod, container, warning.get()).withSeverity(Severity.ERROR);
     }
     if (!log.hasStarted()) {
       return Causes.of(context, log.isRecovering() ? "Kafka recovers" : "Kafka starts", pod.name())
@@ -148,11 +154,11 @@ record ProcessProblems(StatusContext context) {
               context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
     }
     // Ignore probe failures from before Kafka started.
-    Instant started = log.started().filter(start::isBefore).orElse(start);
+    Instant started = log.startTime().filter(start::isBefore).orElse(start);
     Optional<Event> last = context
         .lastProbe(pod)
         .filter(probe -> probe.time().isAfter(started) && !probe.message().matches(".*:\\s*"));
-    return last.map(probe -> ofProbe(pod, container, probe))
+    return last.map(probe -> diagnoseFailingProbe(pod, container, probe))
         .orElseGet(() -> Causes.of(context, "not probed", pod.name()));
   }
 
@@ -165,12 +171,12 @@ record ProcessProblems(StatusContext context) {
         context.committed().nodes().stream().map(KafkaNode::podName).toList();
     List<String> named =
         all.stream().filter(name -> warning.contains(name + ".")).toList();
-    List<String> settled = PodState.names(settled());
+    List<String> settled = PodState.names(podsPastStartup());
     return settled.contains(pod.name()) && settled.containsAll(named.isEmpty() ? all : named);
   }
 
   /** Returns the pods where Kafka has run long enough to connect to its peers. */
-  List<PodState> settled() {
+  List<PodState> podsPastStartup() {
     return context.pods(pod -> context.isOlder(pod.runningSince(), CONNECT_MINUTES));
   }
 
@@ -178,7 +184,7 @@ record ProcessProblems(StatusContext context) {
    * Returns why a probe fails although Kafka is running. The generated probe prints the reason in
    * its output.
    */
-  private Problem ofProbe(PodState pod, ContainerState container, Event probe) {
+  private Problem diagnoseFailingProbe(PodState pod, ContainerState container, Event probe) {
     Matcher copying = COPYING.matcher(probe.message());
     if (copying.find()) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1));
@@ -188,7 +194,8 @@ record ProcessProblems(StatusContext context) {
     }
     Matcher silent = NO_RESPONSE.matcher(probe.message());
     return silent.find()
-        ? explained(pod, container.name(), silent.group(1), "New clients cannot connect: ", "logs ")
+        ? explainLogMessage(
+                pod, container.name(), silent.group(1), "New clients cannot connect: ", "logs ")
             .withSeverity(Severity.WARNING)
         : Causes.of(context, "failing probe").seen(probe);
   }
@@ -205,14 +212,14 @@ record ProcessProblems(StatusContext context) {
    */
   private FailureLog failureLog(PodState pod, ContainerState container) {
     FailureLog current = context.log(pod, container, false);
-    FailureLog previous = container.lastTerminated().isPresent()
+    FailureLog previous = container.lastTermination().isPresent()
         ? context.log(pod, container, true)
         : new FailureLog("");
     List<FailureLog> logs = container.runningSince().isPresent()
         ? List.of(previous, current)
         : List.of(current, previous);
     return logs.stream()
-        .filter(each -> each.reason().isPresent())
+        .filter(each -> each.findFailureReason().isPresent())
         .findFirst()
         .or(() -> logs.stream().filter(each -> each.lastLine().isPresent()).findFirst())
         .orElse(current);

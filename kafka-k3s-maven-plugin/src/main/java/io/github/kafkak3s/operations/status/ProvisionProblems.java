@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 
 /** Reports failures to provision the committed topics and users. */
 record ProvisionProblems(StatusContext context) {
-  List<Problem> all() {
+  List<Problem> findProblems() {
     return context.committed().provisioners().stream()
         .flatMap(each -> context.live().find(each).stream())
-        .flatMap(each -> of(each).stream())
+        .flatMap(each -> diagnoseProvisioner(each).stream())
         .toList();
   }
 
@@ -23,53 +23,55 @@ record ProvisionProblems(StatusContext context) {
   }
 
   /** Returns the commands that make the provisioner run again. */
-  String rerun() {
+  String rerunCommand() {
     return context.committed().provisioners().stream()
         .map(each -> each.is("Job")
-            ? context.kubectl("delete job " + each.name()) + "; "
+            ? context.kubectlCommand("delete job " + each.name()) + "; "
                 + context.committed().applyCommand()
-            : new PodDeletion(context).restart(each))
+            : new PodDeletion(context).restartCommand(each))
         .collect(Collectors.joining("; "));
   }
 
-  private Optional<Problem> of(K8sObject live) {
+  private Optional<Problem> diagnoseProvisioner(K8sObject live) {
     return !live.is("Job")
-        ? failed(live)
-        : PodState.is(live, "Complete") ? reverted(live) : incomplete(live);
+        ? diagnoseFailingDeployment(live)
+        : PodState.isConditionTrue(live, "Complete")
+            ? diagnoseRevertedJob(live)
+            : diagnoseIncompleteJob(live);
   }
 
   /**
    * Reports a failing provisioner Deployment. Its init container applies the desired state and
    * retries indefinitely.
    */
-  private Optional<Problem> failed(K8sObject deployment) {
+  private Optional<Problem> diagnoseFailingDeployment(K8sObject deployment) {
     for (PodState pod : context.live().podsOf(deployment)) {
       for (ContainerState each : pod.containers()) {
         if (each.isInit() && !each.isDone() && each.failure().isPresent()) {
           String reason = lastLine(pod, each).map(": "::concat).orElse("");
           return Optional.of(
               Causes.of(context, "provisioning fails", reason, deployment.name(), each.name())
-                  .of(List.of(pod.name())));
+                  .withPods(List.of(pod.name())));
         }
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Problem> incomplete(K8sObject job) {
+  private Optional<Problem> diagnoseIncompleteJob(K8sObject job) {
     List<PodState> pods = context.live().podsOf(job);
     Optional<String> reason = pods.stream()
         .flatMap(pod -> pod.containers().stream()
             .filter(each -> each.failure().isPresent())
             .flatMap(each -> lastLine(pod, each).stream()))
         .reduce((before, last) -> last);
-    if (PodState.is(job, "Failed")) {
+    if (PodState.isConditionTrue(job, "Failed")) {
       return Optional.of(
           Causes.of(context, "failed Job", job.name(), reason.map(": "::concat).orElse(""))
               .seen(PodState.conditionMessage(job, "Failed").orElseThrow()));
     }
     if (pods.isEmpty()) {
-      return new MissingPodProblems(context).rejected(job);
+      return new MissingPodProblems(context).diagnoseRejectedPods(job);
     }
     return reason.map(words -> Causes.of(context, "retrying Job", job.name(), words));
   }
@@ -86,7 +88,7 @@ record ProvisionProblems(StatusContext context) {
         .or(() -> context.log(pod, container, false).lastLine())
         .or(() -> message)
         .or(() -> container.failure().map(Termination::reason).filter("OOMKilled"::equals))
-        .map(Problem::printable);
+        .map(Problem::escapeAndTruncate);
   }
 
   /**
@@ -94,7 +96,7 @@ record ProvisionProblems(StatusContext context) {
    * ends in a hash of its content, so a revert restores the name of a Job that has already
    * completed.
    */
-  private Optional<Problem> reverted(K8sObject job) {
+  private Optional<Problem> diagnoseRevertedJob(K8sObject job) {
     String prefix = job.name().substring(0, job.name().lastIndexOf('-') + 1);
     Optional<Instant> end = Times.of(job, "status", "completionTime");
     return context.live().ofKind("Job").stream()

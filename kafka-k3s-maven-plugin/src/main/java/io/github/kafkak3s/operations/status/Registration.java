@@ -17,7 +17,7 @@ record Registration(int id, String rack, boolean isFenced) {
   private static final Pattern OBSERVER = Pattern.compile("(?:\"id\": *|[\\[,] *)([0-9]{1,9})\\b");
 
   /** Parses the output of {@code kafka-cluster list-endpoints --include-fenced-brokers}. */
-  static List<Registration> all(String text) {
+  static List<Registration> parseAll(String text) {
     return ROW.matcher(text)
         .results()
         .map(row -> new Registration(
@@ -32,7 +32,7 @@ record Registration(int id, String rack, boolean isFenced) {
    * saved output has no broker list. A broker remains an observer for five minutes after it has
    * stopped.
    */
-  static List<Integer> observers(String text) {
+  static List<Integer> parseObserverIds(String text) {
     return OBSERVERS
         .matcher(text)
         .results()

@@ -63,7 +63,12 @@ public final class Rollout {
 
   /** Creates a rollout watcher that reports each state change to {@code progress}. */
   public Rollout(CommittedManifests committed, ClusterQueries queries, Consumer<String> progress) {
-    this(committed, queries::objects, new KafkaTools(committed, queries)::query, progress, SYSTEM);
+    this(
+        committed,
+        queries::namespaceObjects,
+        new KafkaTools(committed, queries)::query,
+        progress,
+        SYSTEM);
   }
 
   /**
@@ -76,7 +81,7 @@ public final class Rollout {
     Instant end = clock.now().plus(timeout);
     String before = "";
     while (true) {
-      List<String> missing = missing(before.isEmpty());
+      List<String> missing = listPendingResources(before.isEmpty());
       Duration pause = missing.isEmpty() ? MOVE_PAUSE : PAUSE;
       if (missing.isEmpty()) {
         missing = unfinishedMove().stream().toList();
@@ -104,9 +109,9 @@ public final class Rollout {
    * Queries the rollout state. Tolerates failures after the first query, because the API server may
    * be restarting.
    */
-  private List<String> missing(boolean isFirst) throws ClusterUnreachableException {
+  private List<String> listPendingResources(boolean isFirst) throws ClusterUnreachableException {
     try {
-      return missing(StatusContext.read(objects.get()));
+      return listPendingResources(StatusContext.read(objects.get()));
     } catch (ClusterUnreachableException e) {
       if (isFirst) {
         throw e;
@@ -119,9 +124,9 @@ public final class Rollout {
    * Returns the pods and workloads that are not rolled out yet. Provisioners are checked only after
    * Kafka is ready.
    */
-  private List<String> missing(LiveObjects live) {
+  private List<String> listPendingResources(LiveObjects live) {
     List<String> missing = new ArrayList<>();
-    for (Workload workload : committed.kafka()) {
+    for (Workload workload : committed.selectKafkaResources()) {
       K8sObject object = workload.object();
       Optional<K8sObject> found = live.find(object);
       if (found.isEmpty()) {
@@ -144,7 +149,8 @@ public final class Rollout {
    * user acts, which {@link Status} reports.
    */
   private Optional<String> unfinishedMove() {
-    if (committed.kafka().stream().allMatch(each -> Workload.isStopped(each.object()))) {
+    if (committed.selectKafkaResources().stream()
+        .allMatch(each -> Workload.isStopped(each.object()))) {
       return Optional.empty();
     }
     KafkaState state = kafka.get();
@@ -157,7 +163,7 @@ public final class Rollout {
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();
     }
     if (moves.isPending()) {
-      return Optional.of("partitions to move: " + moves.progress());
+      return Optional.of("partitions to move: " + moves.describeProgress());
     }
     return state.brokers().stream()
         .map(Registration::id)
@@ -174,15 +180,17 @@ public final class Rollout {
   /** Returns whether a Job has finished. A failed Job counts, because it does not run again. */
   private static boolean isFinished(LiveObjects live, K8sObject job) {
     return live.find("Job", job.name())
-        .map(each -> PodState.is(each, "Complete") || PodState.is(each, "Failed"))
+        .map(each ->
+            PodState.isConditionTrue(each, "Complete") || PodState.isConditionTrue(each, "Failed"))
         .orElse(!job.node().textAt("spec", "ttlSecondsAfterFinished").isEmpty());
   }
 
   private static boolean isRolledOut(LiveObjects live, K8sObject deployment) {
     return live.find(deployment)
         .map(each -> isObserved(each)
-            && number(each, "status", "updatedReplicas") == number(each, "status", "replicas")
-            && (number(each, "status", "readyReplicas") == LiveObjects.replicas(each)
+            && readIntField(each, "status", "updatedReplicas")
+                == readIntField(each, "status", "replicas")
+            && (readIntField(each, "status", "readyReplicas") == LiveObjects.replicas(each)
                 || live.podsOf(each).stream().anyMatch(Rollout::isInitialized)))
         .orElse(false);
   }
@@ -192,12 +200,12 @@ public final class Rollout {
    * readiness is not a usable signal, because the pod is unready while a partition move is stuck.
    */
   private static boolean isInitialized(PodState pod) {
-    return pod.is("Initialized") && !pod.isTerminating();
+    return pod.isConditionTrue("Initialized") && !pod.isTerminating();
   }
 
   private static boolean isObserved(K8sObject workload) {
-    return number(workload, "status", "observedGeneration")
-        >= number(workload, "metadata", "generation");
+    return readIntField(workload, "status", "observedGeneration")
+        >= readIntField(workload, "metadata", "generation");
   }
 
   private void addPods(LiveObjects live, Workload workload, K8sObject found, List<String> missing) {
@@ -211,7 +219,7 @@ public final class Rollout {
     }
   }
 
-  private static int number(K8sObject object, String... path) {
-    return Math.max(0, Digits.number(object.node().textAt(path), 9));
+  private static int readIntField(K8sObject object, String... path) {
+    return Math.max(0, Digits.parseOrMinusOne(object.node().textAt(path), 9));
   }
 }

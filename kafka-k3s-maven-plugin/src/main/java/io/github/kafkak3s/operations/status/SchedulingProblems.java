@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 /** Explains why the scheduler finds no Kubernetes node for a pod. */
 record SchedulingProblems(StatusContext context) {
-  Problem of(PodState pod) {
+  Problem diagnoseUnscheduledPod(PodState pod) {
     Optional<YamlNode> condition = PodState.condition(pod.object(), "PodScheduled");
     String message = condition.map(each -> each.textAt("message")).orElse("");
     // Check PVCs first: after choosing a node, the scheduler sets the condition only once the
     // volume is bound.
-    Optional<Problem> claim = new VolumeProblems(context).of(pod);
+    Optional<Problem> claim = new VolumeProblems(context).diagnoseVolumes(pod);
     if (claim.isPresent()) {
       return claim.get();
     }
@@ -28,7 +28,7 @@ record SchedulingProblems(StatusContext context) {
     // Drop the part of the message about preemption.
     String nodes = message.replaceFirst("(?s)\\.? (no new claims to deallocate|preemption:).*", "");
     if (nodes.contains("persistentvolumeclaim") && nodes.contains("not found")) {
-      return new VolumeProblems(context).deleted(pod).seen(nodes);
+      return new VolumeProblems(context).diagnoseDeletedPvc(pod).seen(nodes);
     }
     String reasons =
         context.nodeOf(pod).map(node -> withoutOtherNodes(nodes, node)).orElse(nodes);
@@ -45,11 +45,11 @@ record SchedulingProblems(StatusContext context) {
   private String withoutOtherNodes(String message, String node) {
     KubernetesNodes nodes = context.nodes();
     Map<String, Boolean> applies = Map.of(
-        "unschedulable", nodes.cordoned().contains(node),
+        "unschedulable", nodes.cordonedNodeNames().contains(node),
         "not-ready|unreachable", nodes.isDown(node),
-        "disk-pressure", nodes.withCondition("DiskPressure").contains(node),
-        "memory-pressure", nodes.withCondition("MemoryPressure").contains(node),
-        "pid-pressure", nodes.withCondition("PIDPressure").contains(node));
+        "disk-pressure", nodes.nodesWithCondition("DiskPressure").contains(node),
+        "memory-pressure", nodes.nodesWithCondition("MemoryPressure").contains(node),
+        "pid-pressure", nodes.nodesWithCondition("PIDPressure").contains(node));
     Predicate<String> isOfOtherNode = reason -> nodes.isKnown()
         && applies.entrySet().stream()
             .anyMatch(each -> !each.getValue()

@@ -11,7 +11,7 @@ record StaleRevisions(StatusContext context) {
    * Reports updates that are held back by the {@code OnDelete} strategy or a rolling update
    * partition.
    */
-  List<Problem> held() {
+  List<Problem> diagnoseHeldUpdates() {
     PodDeletion deletion = new PodDeletion(context);
     List<Problem> problems = new ArrayList<>();
     for (K8sObject workload : context.live().ofKind("StatefulSet")) {
@@ -19,11 +19,11 @@ record StaleRevisions(StatusContext context) {
       String strategy = workload.node().textAt("spec", "updateStrategy", "type");
       if (!old.isEmpty() && strategy.equals("OnDelete")) {
         problems.add(
-            Causes.of(context, "OnDelete", workload.displayName(), deletion.deleteFirstSafe(old))
-                .of(PodState.names(old)));
+            Causes.of(context, "OnDelete", workload.displayName(), deletion.safeDeletionAdvice(old))
+                .withPods(PodState.names(old)));
       } else if (!old.isEmpty() && hasPartition(workload)) {
         problems.add(
-            Causes.of(context, "partition", workload.displayName()).of(PodState.names(old)));
+            Causes.of(context, "partition", workload.displayName()).withPods(PodState.names(old)));
       }
     }
     return problems;
@@ -40,27 +40,27 @@ record StaleRevisions(StatusContext context) {
    * Adjusts the help for an unready pod. If the manifests changed after the pod was created,
    * suggests deleting it, because Kubernetes may wait for the pod instead of replacing it.
    */
-  Problem of(PodState pod, Problem problem) {
+  Problem withRevisionAdvice(PodState pod, Problem problem) {
     PodDeletion deletion = new PodDeletion(context);
     boolean isRepaired = context.workloadOf(pod).stream()
         .filter(each -> pod.hasOldRevision(each) && !hasPartition(each))
         .anyMatch(each -> context.live().podsOf(each).stream()
             .allMatch(other -> other.hasOldRevision(each) || !other.isFailing()));
     if (!isRepaired || problem.isInfo() || pod.isTerminating()) {
-      return deletion.inRollout(pod, problem);
+      return deletion.withRolloutAdvice(pod, problem);
     }
-    String delete = deletion.deleteFirstSafe(List.of(pod));
+    String delete = deletion.safeDeletionAdvice(List.of(pod));
     return problem.has(Trait.OF_POD_TEMPLATE)
-        ? Causes.of(context, "old revision", delete).of(problem.pods()).seen(problem.what())
+        ? Causes.of(context, "old revision", delete).withPods(problem.pods()).seen(problem.what())
         : problem.help(problem.help() + ". If the new revision removes the cause, " + delete);
   }
 
   /** Reports rolling updates that are in progress. */
-  List<Problem> inProgress() {
+  List<Problem> diagnoseUpdatesInProgress() {
     return context.live().ofKind("StatefulSet").stream()
         .map(new PodDeletion(context)::outdatedPods)
         .filter(old -> !old.isEmpty())
-        .map(old -> Causes.of(context, "rolling update").of(PodState.names(old)))
+        .map(old -> Causes.of(context, "rolling update").withPods(PodState.names(old)))
         .toList();
   }
 }

@@ -38,26 +38,27 @@ record StartProblems(StatusContext context) {
       Pattern.compile("^Unable to attach or mount|failed to sync \\w+ cache|not registered$");
 
   /** Returns why a pod has no running container yet. */
-  Problem of(PodState pod) {
+  Problem diagnoseStartFailure(PodState pod) {
     for (Event event : context.live().eventsOf(pod.object())) {
       if (PROGRESS.contains(event.reason())) {
-        Problem starting = starting(pod, true);
+        Problem starting = createPodStartingProblem(pod, true);
         return event.reason().equals("Pulling") ? starting.seen(event) : starting;
       }
       if (FAILURES.contains(event.reason())
           && !IGNORED_MESSAGES.matcher(event.message()).find()) {
-        return of(pod, "", event.reason() + ": " + event.message()).seen(event);
+        return diagnoseStartFailure(pod, "", event.reason() + ": " + event.message())
+            .seen(event);
       }
     }
-    return unexplained(pod);
+    return diagnoseWithoutEvents(pod);
   }
 
   /** Returns why the container runtime does not create or start a container. */
-  Problem of(PodState pod, ContainerState container, String message) {
-    return of(pod, container.name(), message).seen(message);
+  Problem diagnoseStartFailure(PodState pod, ContainerState container, String message) {
+    return diagnoseStartFailure(pod, container.name(), message).seen(message);
   }
 
-  private Problem of(PodState pod, String container, String message) {
+  private Problem diagnoseStartFailure(PodState pod, String container, String message) {
     return new MissingObjectProblems(context)
         .fromMessage(message, pod)
         .or(() -> new ErrorContext(context, pod, container).explain("kubelet", message))
@@ -65,12 +66,13 @@ record StartProblems(StatusContext context) {
   }
 
   /** Returns why a container is waiting for its image, or empty if it is not. */
-  Optional<Problem> ofImage(PodState pod, ContainerState container) {
-    if (!IMAGE.contains(container.waitingFor())) {
+  Optional<Problem> diagnoseImagePull(PodState pod, ContainerState container) {
+    if (!IMAGE.contains(container.waitingReason())) {
       return Optional.empty();
     }
     ErrorContext subject = new ErrorContext(context, pod, container.name());
-    Optional<Event> secret = context.live().event(pod.object(), "FailedToRetrieveImagePullSecret");
+    Optional<Event> secret =
+        context.live().findLatestEvent(pod.object(), "FailedToRetrieveImagePullSecret");
     // Between pull attempts, older kubelets report only the back-off.
     String message = secret
         .map(Event::message)
@@ -83,7 +85,7 @@ record StartProblems(StatusContext context) {
             .filter(each -> each.startsWith("Failed to pull image"))
             .findFirst()
             .orElse(container.waitingMessage());
-    String reason = secret.isPresent() ? secret.get().reason() : container.waitingFor();
+    String reason = secret.isPresent() ? secret.get().reason() : container.waitingReason();
     return subject
         .explain("registry", reason + ": " + error.replace(subject.image(), ""))
         .map(each -> subject.image().contains("/bitnami/") ? each.rule("KK4013") : each)
@@ -94,25 +96,25 @@ record StartProblems(StatusContext context) {
    * Infers the cause from the objects that the pod mounts. Needed because Kubernetes deletes events
    * after an hour.
    */
-  private Problem unexplained(PodState pod) {
+  private Problem diagnoseWithoutEvents(PodState pod) {
     for (String map : pod.requiredObjects("ConfigMap")) {
       if (context.isMissing("ConfigMap", map)) {
-        return new MissingObjectProblems(context).object("ConfigMap", map);
+        return new MissingObjectProblems(context).diagnoseMissingObject("ConfigMap", map);
       }
     }
     List<String> secrets = pod.requiredObjects("Secret");
-    boolean isYoung = !context.isOlder(pod.since("PodScheduled"), 2);
+    boolean isYoung = !context.isOlder(pod.lastTransitionTime("PodScheduled"), 2);
     if (secrets.isEmpty() || isYoung) {
-      return starting(pod, isYoung);
+      return createPodStartingProblem(pod, isYoung);
     }
     return Causes.of(
         context,
         "waits for a volume",
-        Phrase.counted("Secret", secrets),
+        Phrase.nounWithNames("Secret", secrets),
         String.join(" ", secrets));
   }
 
-  private Problem starting(PodState pod, boolean isYoung) {
+  private Problem createPodStartingProblem(PodState pod, boolean isYoung) {
     return Causes.of(context, "pod starts", pod.name())
         .withSeverity(isYoung ? Severity.INFO : Severity.WARNING);
   }

@@ -54,18 +54,18 @@ public record Status(List<Problem> problems, String summary) {
     long ready = context.pods(PodState::isReady).size();
     // If the API server rejected a reverted scale-up, more pods can be ready than the committed
     // manifests declare.
-    String replicas = ready + " of " + Math.max(ready, replicas(context)) + " pods ready";
+    String replicas = ready + " of " + Math.max(ready, expectedPodCount(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
         + (isEarly ? Writes.of(context).text() + "; " : "") + replicas);
-    pods(context).forEach(lines);
+    formatPodTable(context).forEach(lines);
     KafkaState kafka = context.kafka();
     if (!isEarly) {
       lines.accept("  " + Writes.of(context).text());
     }
     Moves moves = new Moves(committed, kafka);
-    others(context, moves, differences).forEach(lines);
+    formatClusterSummary(context, moves, differences).forEach(lines);
     Backups backups = new Backups(context);
-    backups.lines().forEach(lines);
+    backups.summaryLines().forEach(lines);
     List<Problem> problems = new Diagnosis(context, differences, moves, backups).problems();
     if (!context.logs().timedOutPods().isEmpty()) {
       lines.accept(
@@ -82,21 +82,22 @@ public record Status(List<Problem> problems, String summary) {
                     + "and the manifests are as committed");
   }
 
-  private static List<String> pods(StatusContext context) {
+  private static List<String> formatPodTable(StatusContext context) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("pod", "node", "role", "ready since", "restarts"));
     for (PodState pod : context.pods()) {
       rows.add(List.of(
           pod.name(),
           pod.nodeName().isEmpty() ? "–" : pod.nodeName(),
-          roles(context.committed().node(pod.name())),
+          formatRoles(context.committed().node(pod.name())),
           pod.isReady() ? Times.format(pod.readySince()) : "not ready",
           Integer.toString(pod.restarts())));
     }
-    return aligned(rows);
+    return formatTable(rows);
   }
 
-  private static List<String> others(StatusContext context, Moves moves, Differences differences) {
+  private static List<String> formatClusterSummary(
+      StatusContext context, Moves moves, Differences differences) {
     KafkaState kafka = context.kafka();
     List<String> lines = new ArrayList<>();
     if (kafka.leader().isPresent()) {
@@ -107,7 +108,7 @@ public record Status(List<Problem> problems, String summary) {
       lines.add("  quorum: unknown: " + kafka.notQueried());
     }
     int all = kafka.partitions().size();
-    int outOfSync = kafka.underReplicated().size();
+    int outOfSync = kafka.underReplicatedPartitions().size();
     if (all > 0) {
       lines.add("  partitions: " + all
           + (outOfSync == 0
@@ -115,11 +116,11 @@ public record Status(List<Problem> problems, String summary) {
               : ", " + (outOfSync == all ? "all" : outOfSync) + " under-replicated"));
     }
     if (moves.isPending()) {
-      lines.add("  move: " + moves.progress());
+      lines.add("  move: " + moves.describeProgress());
     }
-    lines.addAll(aligned(new BrokerTable(context.committed(), kafka, moves).rows()));
+    lines.addAll(formatTable(new BrokerTable(context.committed(), kafka, moves).rows()));
     if (context.pods().size() > 1) {
-      context.dns().notice().ifPresent(notice -> lines.add("  CoreDNS: " + notice));
+      context.dns().singleReplicaNotice().ifPresent(notice -> lines.add("  CoreDNS: " + notice));
     }
     int changes = differences.all().size();
     lines.add("  manifests: "
@@ -134,8 +135,8 @@ public record Status(List<Problem> problems, String summary) {
     return lines;
   }
 
-  private static int replicas(StatusContext context) {
-    return context.committed().kafka().stream()
+  private static int expectedPodCount(StatusContext context) {
+    return context.committed().selectKafkaResources().stream()
         .mapToInt(workload -> context
             .live()
             .find(workload.object())
@@ -144,30 +145,32 @@ public record Status(List<Problem> problems, String summary) {
         .sum();
   }
 
-  private static String roles(Optional<KafkaNode> node) {
+  private static String formatRoles(Optional<KafkaNode> node) {
     return node.filter(each -> !each.roles().isEmpty())
         .map(each -> Stream.of(Role.values())
             .filter(each.roles()::contains)
-            .map(Role::word)
+            .map(Role::configValue)
             .collect(Collectors.joining(", ")))
         .orElse("–");
   }
 
   /** Formats rows as a table with aligned columns. A header alone gives no lines. */
-  private static List<String> aligned(List<List<String>> rows) {
+  private static List<String> formatTable(List<List<String>> rows) {
     if (rows.size() < 2) {
       return List.of();
     }
     String format = IntStream.range(0, rows.get(0).size())
         .map(i -> rows.stream()
-            .mapToInt(row -> Texts.visible(row.get(i)).length())
+            .mapToInt(row -> Texts.escapeInvisible(row.get(i)).length())
             .max()
             .orElse(0))
         .mapToObj(width -> "%-" + (width + 2) + "s")
         .collect(Collectors.joining());
     return rows.stream()
-        .map(row ->
-            "  " + format.formatted(row.stream().map(Texts::visible).toArray()).stripTrailing())
+        .map(row -> "  "
+            + format
+                .formatted(row.stream().map(Texts::escapeInvisible).toArray())
+                .stripTrailing())
         .toList();
   }
 }

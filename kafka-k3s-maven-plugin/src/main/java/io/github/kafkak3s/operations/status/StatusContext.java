@@ -59,12 +59,12 @@ record StatusContext(
       CommittedManifests committed, ClusterQueries queries, Consumer<CompletableFuture<?>> begun)
       throws ClusterUnreachableException {
     CompletableFuture<KafkaState> tools = Background.run(new KafkaTools(committed, queries)::query);
-    CompletableFuture<QueryResult> namespace = Background.run(queries::objects);
+    CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
     CompletableFuture<QueryResult> cluster = Background.run(queries::clusterObjects);
-    CompletableFuture<QueryResult> dns = Background.run(queries::dns);
-    CompletableFuture<QueryResult> certificates = committed.has("Certificate")
+    CompletableFuture<QueryResult> dns = Background.run(queries::coreDnsPods);
+    CompletableFuture<QueryResult> certificates = committed.hasKind("Certificate")
         ? Background.run(queries::certificates)
-        : CompletableFuture.completedFuture(QueryResult.none(""));
+        : CompletableFuture.completedFuture(QueryResult.failure(""));
     begun.accept(CompletableFuture.allOf(namespace, cluster, dns, certificates));
     QueryResult objects = namespace.join();
     LiveObjects live = read(objects);
@@ -85,11 +85,11 @@ record StatusContext(
         tools,
         certificate(committed, queries, live),
         queries,
-        queries.time().orElseGet(() -> newest(live, others)),
+        queries.time().orElseGet(() -> newestTimestamp(live, others)),
         objects.error(),
         Stream.of(objects, cluster.join(), certificates.join())
             .map(QueryResult::lastError)
-            .map(Problem::printable)
+            .map(Problem::escapeAndTruncate)
             .filter(error -> !error.isBlank())
             .toList());
   }
@@ -97,14 +97,14 @@ record StatusContext(
   private static CompletableFuture<QueryResult> certificate(
       CommittedManifests committed, ClusterQueries queries, LiveObjects live) {
     return live.pods().stream()
-        .filter(
-            pod -> pod.isServing() && (pod.reloadsCertificates() || !committed.has("Certificate")))
+        .filter(pod ->
+            pod.isServing() && (pod.reloadsCertificates() || !committed.hasKind("Certificate")))
         .flatMap(pod -> committed.node(pod.name()).flatMap(ToolPod::of).stream())
         .filter(pod -> pod.certificate().isPresent())
         .findFirst()
         .map(pod ->
             Background.run(() -> queries.certificate(pod, pod.certificate().orElseThrow())))
-        .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.none("")));
+        .orElseGet(() -> CompletableFuture.completedFuture(QueryResult.failure("")));
   }
 
   /** Parses the objects of the namespace, and throws if the query failed. */
@@ -117,10 +117,10 @@ record StatusContext(
   }
 
   /** Returns the newest timestamp in saved output, which approximates when it was saved. */
-  private static Instant newest(LiveObjects... answers) {
+  private static Instant newestTimestamp(LiveObjects... answers) {
     return Stream.of(answers)
         .flatMap(each -> Stream.concat(
-            each.times(),
+            each.eventTimes(),
             each.all().stream()
                 .flatMap(object -> object.node().scalarsAt("status").stream())
                 .map(YamlScalar::text)
@@ -144,7 +144,8 @@ record StatusContext(
   /** Returns whether kafka.yaml stops the cluster and all its pods are gone or terminating. */
   boolean isStopped() {
     return pods().stream().allMatch(PodState::isTerminating)
-        && committed.kafka().stream().allMatch(each -> Workload.isStopped(each.object()));
+        && committed.selectKafkaResources().stream()
+            .allMatch(each -> Workload.isStopped(each.object()));
   }
 
   KafkaState kafka() {
@@ -183,12 +184,12 @@ record StatusContext(
 
   /** Returns the reason why host names do not resolve, or empty if they resolve. */
   Optional<Problem> dnsProblem() {
-    return dns.problem(nodes, kafka(), this::placeholderValue);
+    return dns.diagnoseDns(nodes, kafka(), this::placeholderValue);
   }
 
   /** Returns the pods that run Kafka. */
   List<PodState> pods() {
-    return committed.kafka(live.pods());
+    return committed.selectKafkaResources(live.pods());
   }
 
   List<PodState> pods(Predicate<PodState> wanted) {
@@ -207,7 +208,8 @@ record StatusContext(
 
   /** Returns the existing PVCs of a pod. */
   Stream<K8sObject> claimsOf(PodState pod) {
-    return pod.claims().stream().flatMap(name -> live.find("PersistentVolumeClaim", name).stream());
+    return pod.pvcNames().stream()
+        .flatMap(name -> live.find("PersistentVolumeClaim", name).stream());
   }
 
   /** Returns the certificate that is mounted in a pod. Kafka may not have loaded it yet. */
@@ -218,7 +220,7 @@ record StatusContext(
   /** Returns the certificate chain that is mounted in a pod, followed by the trusted CAs. */
   List<X509Certificate> mountedCertificates() {
     try {
-      return Identity.certificates(certificate.join().text());
+      return Identity.parseCertificates(certificate.join().text());
     } catch (GeneralSecurityException e) {
       return List.of();
     }
@@ -226,7 +228,7 @@ record StatusContext(
 
   /** Returns the certificate states reported by a pod that reloads certificates. */
   List<CertificateInUse> certificatesInUse() {
-    return CertificateInUse.all(certificate.join().text());
+    return CertificateInUse.parseAll(certificate.join().text());
   }
 
   /**
@@ -251,11 +253,12 @@ record StatusContext(
     return !kafka().hasTlsError()
         && all.stream().allMatch(each -> each.refusal().isEmpty() && each.end().isAfter(time))
         && all.stream()
-            .anyMatch(each -> each.since().isAfter(created) && each.inAllPods().isAfter(failed));
+            .anyMatch(each ->
+                each.since().isAfter(created) && each.propagationDeadline().isAfter(failed));
   }
 
   /** Returns the provisioner pods, which apply topics and users. */
-  Stream<PodState> provisioners() {
+  Stream<PodState> provisionerPods() {
     return committed.provisioners().stream().flatMap(each -> live.podsOf(each).stream());
   }
 
@@ -284,9 +287,10 @@ record StatusContext(
    */
   List<String> warnings(FailureLog log) {
     boolean isReplacing = pods().stream()
-        .anyMatch(pod -> pod.running().isPresent() && pod.isTerminating() && !isOverdue(pod));
+        .anyMatch(
+            pod -> pod.runningContainer().isPresent() && pod.isTerminating() && !isOverdue(pod));
     Instant loaded = certificatesInUse().stream()
-        .map(CertificateInUse::inAllPods)
+        .map(CertificateInUse::propagationDeadline)
         .reduce(lastStart(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     return log.repeatedWarnings(isReplacing ? Instant.MAX : loaded);
   }
@@ -301,12 +305,12 @@ record StatusContext(
 
   /** Returns the last failed probe of a pod. */
   Optional<Event> lastProbe(PodState pod) {
-    return live.event(pod.object(), "Unhealthy");
+    return live.findLatestEvent(pod.object(), "Unhealthy");
   }
 
   /** Returns the log of a pod's running container, or an empty log if none is running. */
   FailureLog log(PodState pod) {
-    return pod.running().map(each -> log(pod, each, false)).orElse(new FailureLog(""));
+    return pod.runningContainer().map(each -> log(pod, each, false)).orElse(new FailureLog(""));
   }
 
   FailureLog log(PodState pod, ContainerState container, boolean isPrevious) {
@@ -324,12 +328,12 @@ record StatusContext(
   }
 
   /** Returns a kubectl command for Kafka's namespace. */
-  String kubectl(String arguments) {
+  String kubectlCommand(String arguments) {
     return placeholderValue("kubectl") + " " + arguments;
   }
 
   /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
   String placeholderValue(String word) {
-    return new Placeholders(this).value(word);
+    return new Placeholders(this).resolve(word);
   }
 }

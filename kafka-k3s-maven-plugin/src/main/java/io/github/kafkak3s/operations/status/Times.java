@@ -30,7 +30,7 @@ final class Times {
   }
 
   /** Parses a time in the format that Java uses for certificate dates. */
-  static Optional<Instant> ofMessage(String text) {
+  static Optional<Instant> parseCertificateDate(String text) {
     try {
       return Optional.of(JAVA_DATE.parse(text, Instant::from));
     } catch (DateTimeParseException e) {

@@ -44,8 +44,9 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
       }
     }
     if (!missing.isEmpty()) {
-      String subject = Phrase.counted("topic", missing) + (missing.size() == 1 ? " does" : " do");
-      Problem problem = Causes.of(context, "missing topic", subject, rerun());
+      String subject =
+          Phrase.nounWithNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
+      Problem problem = Causes.of(context, "missing topic", subject, provisionerRerunCommand());
       problems.add(0, backups.helpForMissingTopics(missing).map(problem::help).orElse(problem));
     }
     return problems;
@@ -58,25 +59,25 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
   private Optional<Problem> compare(DeclaredState.Topic topic, List<Partition> partitions) {
     String name = topic.name();
     if (topic.isAbsent()) {
-      return Optional.of(Causes.of(context, "topic not deleted", name, rerun()));
+      return Optional.of(Causes.of(context, "topic not deleted", name, provisionerRerunCommand()));
     }
     if (topic.partitions() > 0 && partitions.size() != topic.partitions()) {
       String cause =
           partitions.size() > topic.partitions() ? "more partitions" : "fewer partitions";
-      return Optional.of(
-          Causes.of(context, cause, name, partitions.size(), topic.partitions(), rerun()));
+      return Optional.of(Causes.of(
+          context, cause, name, partitions.size(), topic.partitions(), provisionerRerunCommand()));
     }
     int factor =
-        partitions.stream().mapToInt(each -> each.target().size()).max().orElse(0);
+        partitions.stream().mapToInt(each -> each.targetReplicas().size()).max().orElse(0);
     if (topic.factor() > 0
         && factor > topic.factor()
         && !moves.declared().shrinking().contains(name)) {
       return Optional.of(Causes.of(context, "more replicas", name, factor, topic.factor()));
     }
-    return changedConfig(topic);
+    return diagnoseConfigDrift(topic);
   }
 
-  private Optional<Problem> changedConfig(DeclaredState.Topic topic) {
+  private Optional<Problem> diagnoseConfigDrift(DeclaredState.Topic topic) {
     Map<String, String> live = topics.configs().get(topic.name());
     return topic.config().entrySet().stream()
         // Ignore min.insync.replicas during a move, because the provisioner lowers that setting
@@ -91,12 +92,12 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
             each.getKey(),
             live.getOrDefault(each.getKey(), "not set"),
             each.getValue(),
-            rerun()));
+            provisionerRerunCommand()));
   }
 
   /**
-   * Returns whether a declared config value equals a live value. Kafka normalizes values, so {@code
-   * 0.50} equals {@code 0.5}.
+   * Returns whether a declared config value equals a live value. Kafka normalizes values, so
+   * {@code 0.50} equals {@code 0.5}.
    */
   private static boolean isSame(String declared, String live) {
     try {
@@ -106,8 +107,8 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
     }
   }
 
-  private String rerun() {
-    return new ProvisionProblems(context).rerun();
+  private String provisionerRerunCommand() {
+    return new ProvisionProblems(context).rerunCommand();
   }
 
   /**
@@ -115,10 +116,10 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
    * loss, so it is reported only while the broker's log contains the evidence, and for at most a
    * day.
    */
-  List<Problem> lostRecords() {
+  List<Problem> diagnoseLostRecords() {
     List<Problem> problems = new ArrayList<>();
     for (PodState pod : context.pods()) {
-      List<String> emptied = emptied(context.log(pod));
+      List<String> emptied = findEmptiedPartitions(context.log(pod));
       if (!emptied.isEmpty()) {
         problems.add(Causes.of(context, "lost records", pod.name(), Phrase.of(emptied)));
       }
@@ -131,10 +132,10 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
    * leader at offset 0 without following another leader first. Leader epoch 0 is excluded, because
    * it indicates a new partition.
    */
-  private List<String> emptied(FailureLog log) {
+  private List<String> findEmptiedPartitions(FailureLog log) {
     Set<String> created = new HashSet<>();
     Set<String> emptied = new TreeSet<>();
-    log.since(context.time().minus(LOOKBACK), REPLICA_EVENT)
+    log.matchesSince(context.time().minus(LOOKBACK), REPLICA_EVENT)
         .map(FailureLog.Line::found)
         .forEachOrdered(event -> {
           if (event.group(1) != null) {

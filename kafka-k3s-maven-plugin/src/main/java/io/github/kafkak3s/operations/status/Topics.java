@@ -45,38 +45,40 @@ record Topics(
       Matcher partition = PARTITION.matcher(line);
       Matcher header = HEADER.matcher(line);
       if (partition.matches()) {
-        partitions.add(partition(partition, configs.getOrDefault(partition.group(1), Map.of())));
+        partitions.add(
+            parsePartition(partition, configs.getOrDefault(partition.group(1), Map.of())));
       } else if (header.matches()) {
         configs.put(
             header.group(1),
-            DeclaredState.settings(List.of(CONFIG_START.split(header.group(2).strip()))));
+            DeclaredState.parseSettings(
+                List.of(CONFIG_START.split(header.group(2).strip()))));
       }
     }
     return new Topics(
         !partitions.isEmpty() || text.contains(NONE), List.copyOf(partitions), configs);
   }
 
-  private static Partition partition(Matcher line, Map<String, String> config) {
+  private static Partition parsePartition(Matcher line, Map<String, String> config) {
     Map<String, List<Integer>> brokers = new HashMap<>();
     BROKERS
         .matcher(line.group(4))
         .results()
-        .forEach(field -> brokers.put(field.group(1), ids(field.group(2))));
+        .forEach(field -> brokers.put(field.group(1), parseBrokerIds(field.group(2))));
     return new Partition(
         line.group(1),
         line.group(1) + "-" + line.group(2),
-        Digits.number(line.group(3), 9) >= 0,
+        Digits.parseOrMinusOne(line.group(3), 9) >= 0,
         brokers.getOrDefault("Replicas", List.of()),
         brokers.getOrDefault("Isr", List.of()),
         brokers.getOrDefault("Elr", List.of()),
         brokers.getOrDefault("Adding Replicas", List.of()),
         brokers.getOrDefault("Removing Replicas", List.of()),
-        Math.max(1, Digits.number(config.getOrDefault("min.insync.replicas", ""), 4)));
+        Math.max(1, Digits.parseOrMinusOne(config.getOrDefault("min.insync.replicas", ""), 4)));
   }
 
-  private static List<Integer> ids(String text) {
+  private static List<Integer> parseBrokerIds(String text) {
     return Stream.of(text.split(","))
-        .map(id -> Digits.number(id, 9))
+        .map(id -> Digits.parseOrMinusOne(id, 9))
         .filter(id -> id >= 0)
         .toList();
   }

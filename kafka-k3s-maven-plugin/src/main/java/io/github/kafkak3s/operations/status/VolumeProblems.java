@@ -11,33 +11,36 @@ record VolumeProblems(StatusContext context) {
   private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
   /** Returns the problem of a pod's first PVC that is unbound or deleted. */
-  Optional<Problem> of(PodState pod) {
-    return context.claimsOf(pod).flatMap(claim -> of(pod, claim).stream()).findFirst();
+  Optional<Problem> diagnoseVolumes(PodState pod) {
+    return context
+        .claimsOf(pod)
+        .flatMap(claim -> diagnoseVolumes(pod, claim).stream())
+        .findFirst();
   }
 
-  private Optional<Problem> of(PodState pod, K8sObject claim) {
+  private Optional<Problem> diagnoseVolumes(PodState pod, K8sObject claim) {
     String phase = claim.node().textAt("status", "phase");
     if (phase.equals("Lost")) {
       return Optional.of(Causes.of(context, "lost claim"));
     }
     if (PodState.isDeleted(claim)) {
-      return Optional.of(deleted(pod));
+      return Optional.of(diagnoseDeletedPvc(pod));
     }
     return phase.equals("Pending") ? pending(claim) : Optional.empty();
   }
 
   /** Returns the problem of a pod whose PVC was deleted. */
-  Problem deleted(PodState pod) {
-    return Causes.of(context, "deleted claim", new PodDeletion(context).deleteWithDisk(pod));
+  Problem diagnoseDeletedPvc(PodState pod) {
+    return Causes.of(context, "deleted claim", new PodDeletion(context).diskReplacementAdvice(pod));
   }
 
   /**
    * Returns an event from any pending PVC of a storage class, because they all fail for the same
    * reason.
    */
-  private Optional<Event> event(String storageClass, String... reasons) {
+  private Optional<Event> findPendingPvcEvent(String storageClass, String... reasons) {
     return pending(storageClass)
-        .flatMap(claim -> context.live().event(claim, reasons).stream())
+        .flatMap(claim -> context.live().findLatestEvent(claim, reasons).stream())
         .findFirst();
   }
 
@@ -51,9 +54,9 @@ record VolumeProblems(StatusContext context) {
    * Returns the commands that delete the objects still using a wrong storage class: the pending
    * PVCs, their pods, and the StatefulSets. Running pods are kept.
    */
-  private String delete(String storageClass) {
+  private String cleanupCommands(String storageClass) {
     List<String> claims = pending(storageClass).map(K8sObject::name).toList();
-    List<PodState> pods = context.pods(pod -> pod.claims().stream().anyMatch(claims::contains));
+    List<PodState> pods = context.pods(pod -> pod.pvcNames().stream().anyMatch(claims::contains));
     String workloads = pods.stream()
         .flatMap(pod -> context.workloadOf(pod).stream())
         .map(K8sObject::name)
@@ -61,25 +64,26 @@ record VolumeProblems(StatusContext context) {
         .collect(Collectors.joining(" "));
     return (workloads.isEmpty()
             ? ""
-            : context.kubectl("delete statefulset " + workloads + " --cascade=orphan") + "; ")
-        + (pods.isEmpty() ? "" : new PodDeletion(context).unscheduled(pods) + "; ")
-        + new PodDeletion(context).claims(claims);
+            : context.kubectlCommand("delete statefulset " + workloads + " --cascade=orphan")
+                + "; ")
+        + (pods.isEmpty() ? "" : new PodDeletion(context).deleteUnscheduledPodsCommand(pods) + "; ")
+        + new PodDeletion(context).deletePvcsCommand(claims);
   }
 
   private Optional<Problem> pending(K8sObject claim) {
     String name = claim.node().textAt("spec", "storageClassName");
     List<String> classes = context.nodes().storageClasses();
-    Optional<Event> failed = event(name, "ProvisioningFailed", "FailedBinding");
+    Optional<Event> failed = findPendingPvcEvent(name, "ProvisioningFailed", "FailedBinding");
     String message = failed.map(Event::message).orElse("");
     boolean isAbsent = message.contains("storageclass.storage.k8s.io \"" + name + "\" not found")
         || context.nodes().isKnown() && !name.isEmpty() && !classes.contains(name);
     if (isAbsent) {
       String others = classes.isEmpty() ? "" : "; the cluster has " + Phrase.of(classes);
-      return Optional.of(
-          Causes.of(context, "unknown class", name, others, delete(name)).seen(message));
+      return Optional.of(Causes.of(context, "unknown class", name, others, cleanupCommands(name))
+          .seen(message));
     }
     if (message.contains("no storage class is set")) {
-      return Optional.of(Causes.of(context, "no class", delete(name)).seen(message));
+      return Optional.of(Causes.of(context, "no class", cleanupCommands(name)).seen(message));
     }
     String log = name.equals("local-path")
         ? ": kubectl -n kube-system logs deployment/local-path-provisioner"
@@ -87,8 +91,8 @@ record VolumeProblems(StatusContext context) {
     if (failed.isPresent()) {
       return Optional.of(Causes.of(context, "failing provisioner", name, log).seen(message));
     }
-    Optional<Event> begun = event(name, "Provisioning");
-    Optional<Event> waiting = event(name, "ExternalProvisioning");
+    Optional<Event> begun = findPendingPvcEvent(name, "Provisioning");
+    Optional<Event> waiting = findPendingPvcEvent(name, "ExternalProvisioning");
     String provisioner = claim.annotations().getOrDefault(PROVISIONER, "");
     if (begun.isEmpty() && waiting.isEmpty() && provisioner.isEmpty()) {
       return Optional.empty();

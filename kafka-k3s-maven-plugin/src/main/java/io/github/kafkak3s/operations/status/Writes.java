@@ -60,12 +60,12 @@ record Writes(boolean isOutage, String text) {
       String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
       return down == 0 ? new Writes(false, YES + " until a broker stops" + why) : outage(NO + why);
     }
-    int minimum = number(brokers.get(0), "min.insync.replicas");
+    int minimum = intSetting(brokers.get(0), "min.insync.replicas");
     if (brokers.size() - down < minimum && down > 0) {
       return outage(NO + " with acks=all: " + down + " of " + brokers.size() + " brokers are down");
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
-    int spare = number(brokers.get(0), "default.replication.factor") - minimum;
+    int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
     // Pods stay ready for up to a minute after their Kubernetes node has failed.
     boolean arePodsConclusive = down <= spare && kafka.unreachable().isEmpty() && !kafka.isSlow();
     String answer =
@@ -80,11 +80,11 @@ record Writes(boolean isOutage, String text) {
     return new Writes(true, text);
   }
 
-  private static int number(KafkaNode broker, String option) {
+  private static int intSetting(KafkaNode broker, String option) {
     return broker
         .effective()
         .value(option)
-        .map(value -> Digits.number(value, 4))
+        .map(value -> Digits.parseOrMinusOne(value, 4))
         .orElse(1);
   }
 }

@@ -16,14 +16,14 @@ class AvailableMemoryTest {
   @TempDir
   Path root;
 
-  private void file(String path, String text) throws IOException {
+  private void writeFile(String path, String text) throws IOException {
     Path file = root.resolve(path);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
   }
 
   private long available() {
-    return new AvailableMemory(root).available();
+    return new AvailableMemory(root).availableMib();
   }
 
   @Test
@@ -34,45 +34,45 @@ class AvailableMemoryTest {
 
   @Test
   void usesMemAvailableWithoutCgroupLimit() throws IOException {
-    file("proc/meminfo", "MemTotal: 8000000 kB\nMemAvailable:    4096000 kB\n");
-    file("sys/fs/cgroup/memory.max", "max\n");
-    file("sys/fs/cgroup/memory.current", "1048576\n");
+    writeFile("proc/meminfo", "MemTotal: 8000000 kB\nMemAvailable:    4096000 kB\n");
+    writeFile("sys/fs/cgroup/memory.max", "max\n");
+    writeFile("sys/fs/cgroup/memory.current", "1048576\n");
     assertEquals(4_000, available());
   }
 
   @Test
   void appliesCgroupLimitAndCountsPageCacheAsFree() throws IOException {
-    file("proc/meminfo", "MemAvailable: 4096000 kB\n");
-    file("sys/fs/cgroup/memory.max", "1073741824\n");
-    file("sys/fs/cgroup/memory.current", "536870912\n");
-    file("sys/fs/cgroup/memory.stat", "anon 1\ninactive_file 104857600\nactive_file 1\n");
+    writeFile("proc/meminfo", "MemAvailable: 4096000 kB\n");
+    writeFile("sys/fs/cgroup/memory.max", "1073741824\n");
+    writeFile("sys/fs/cgroup/memory.current", "536870912\n");
+    writeFile("sys/fs/cgroup/memory.stat", "anon 1\ninactive_file 104857600\nactive_file 1\n");
     assertEquals(1_024 - 512 + 100, available());
   }
 
   @Test
   void appliesLimitOfParentCgroup() throws IOException {
-    file("proc/meminfo", "MemAvailable: 4096000 kB\n");
-    file("proc/self/cgroup", "0::/ci.slice/job-1\n");
-    file("sys/fs/cgroup/ci.slice/memory.max", "314572800\n");
-    file("sys/fs/cgroup/ci.slice/memory.current", "104857600\n");
-    file("sys/fs/cgroup/ci.slice/job-1/memory.max", "max\n");
-    file("sys/fs/cgroup/ci.slice/job-1/memory.current", "1\n");
+    writeFile("proc/meminfo", "MemAvailable: 4096000 kB\n");
+    writeFile("proc/self/cgroup", "0::/ci.slice/job-1\n");
+    writeFile("sys/fs/cgroup/ci.slice/memory.max", "314572800\n");
+    writeFile("sys/fs/cgroup/ci.slice/memory.current", "104857600\n");
+    writeFile("sys/fs/cgroup/ci.slice/job-1/memory.max", "max\n");
+    writeFile("sys/fs/cgroup/ci.slice/job-1/memory.current", "1\n");
     assertEquals(200, available());
   }
 
   @Test
   void readsCgroupV1Files() throws IOException {
-    file("proc/meminfo", "MemAvailable: 4096000 kB\n");
-    file("proc/self/cgroup", "5:cpu:/a\n4:memory:/docker/1\n");
-    file("sys/fs/cgroup/memory/docker/1/memory.limit_in_bytes", "209715200\n");
-    file("sys/fs/cgroup/memory/docker/1/memory.usage_in_bytes", "104857600\n");
-    file("sys/fs/cgroup/memory/docker/1/memory.stat", "total_inactive_file 10485760\n");
+    writeFile("proc/meminfo", "MemAvailable: 4096000 kB\n");
+    writeFile("proc/self/cgroup", "5:cpu:/a\n4:memory:/docker/1\n");
+    writeFile("sys/fs/cgroup/memory/docker/1/memory.limit_in_bytes", "209715200\n");
+    writeFile("sys/fs/cgroup/memory/docker/1/memory.usage_in_bytes", "104857600\n");
+    writeFile("sys/fs/cgroup/memory/docker/1/memory.stat", "total_inactive_file 10485760\n");
     assertEquals(110, available());
   }
 
   @Test
   void errorIncludesRequiredAndAvailableMemoryAndHelp() throws IOException {
-    file("proc/meminfo", "MemAvailable: 409600 kB\n");
+    writeFile("proc/meminfo", "MemAvailable: 409600 kB\n");
     assertDoesNotThrow(() -> new AvailableMemory(root).requireAvailable(400, "a broker", ""));
     String message = assertThrows(
             LocalException.class,

@@ -47,7 +47,7 @@ public final class BareMachine implements AutoCloseable {
   }
 
   /** Returns a view of this environment that uses another Kafka release and shares its lifetime. */
-  public BareMachine with(String release) throws IOException {
+  public BareMachine withRelease(String release) throws IOException {
     return new BareMachine(release, this);
   }
 
@@ -78,7 +78,7 @@ public final class BareMachine implements AutoCloseable {
 
   /** Returns the loopback address of the Kafka node with the given index. */
   public String address(int number) {
-    return loopback.pod(number);
+    return loopback.podAddress(number);
   }
 
   /**
@@ -88,7 +88,7 @@ public final class BareMachine implements AutoCloseable {
    * @param heap the heap option, such as {@code -Xmx96m}
    */
   public List<String> command(String heap, String mainClass, List<String> arguments) {
-    return java.line(List.of(heap, logging.option()), hosts, mainClass, arguments);
+    return java.buildCommandLine(List.of(heap, logging.jvmOption()), hosts, mainClass, arguments);
   }
 
   /** Starts a process in a directory and appends its output to a file. */
@@ -113,8 +113,8 @@ public final class BareMachine implements AutoCloseable {
   /** Starts an external client that resolves only the names in the given hosts file. */
   public Process startExternalClient(Path hosts, String mainClass, List<String> arguments, Path log)
       throws IOException {
-    List<String> options = List.of("-Xmx96m", logging.option());
-    return startChild(java.line(options, hosts, mainClass, arguments), log);
+    List<String> options = List.of("-Xmx96m", logging.jvmOption());
+    return startChild(java.buildCommandLine(options, hosts, mainClass, arguments), log);
   }
 
   /** Starts a command whose stdout is read by the caller and whose stderr is appended to a file. */

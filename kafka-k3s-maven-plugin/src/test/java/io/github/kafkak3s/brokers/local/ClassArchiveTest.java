@@ -91,35 +91,35 @@ class ClassArchiveTest {
 
   private void record() throws Exception {
     ClassArchive recording = archive(true);
-    run(recording.recording());
-    recording.keep();
+    run(recording.jvmOptionsForRecording());
+    recording.saveRecordedArchive();
   }
 
   @Test
   void skipsRecordingWhenDisabled() throws Exception {
     ClassArchive archive = archive(true);
     archive.disableRecording();
-    assertEquals(List.of(), archive.recording());
+    assertEquals(List.of(), archive.jvmOptionsForRecording());
   }
 
   @Test
   void reusesArchiveFromPreviousRun() throws Exception {
     ClassArchive first = archive(true);
-    assertEquals(List.of(), first.options());
-    List<String> recording = first.recording();
-    assertEquals(List.of(), first.recording());
+    assertEquals(List.of(), first.jvmOptionsForLoading());
+    List<String> recording = first.jvmOptionsForRecording();
+    assertEquals(List.of(), first.jvmOptionsForRecording());
     assertTrue(run(recording).contains("program.jar"));
-    first.keep();
+    first.saveRecordedArchive();
     assertEquals(1, files().size());
     ClassArchive second = archive(true);
-    assertEquals(List.of(), second.recording());
-    assertTrue(run(second.options()).contains("shared objects file (top)"));
+    assertEquals(List.of(), second.jvmOptionsForRecording());
+    assertTrue(run(second.jvmOptionsForLoading()).contains("shared objects file (top)"));
   }
 
   @Test
   void recordsOnlyWhenRequested() throws Exception {
-    assertEquals(List.of(), archive(false).recording());
-    archive(false).keep();
+    assertEquals(List.of(), archive(false).jvmOptionsForRecording());
+    archive(false).saveRecordedArchive();
     assertFalse(Files.exists(kept));
   }
 
@@ -128,8 +128,8 @@ class ClassArchiveTest {
     record();
     Files.setLastModifiedTime(
         jar, FileTime.from(Instant.now().minus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.DAYS)));
-    assertEquals(List.of(), archive(true).options());
-    assertNotEquals(List.of(), archive(true).recording());
+    assertEquals(List.of(), archive(true).jvmOptionsForLoading());
+    assertNotEquals(List.of(), archive(true).jvmOptionsForRecording());
   }
 
   @Test
@@ -138,18 +138,18 @@ class ClassArchiveTest {
     Path file = files().get(0);
     byte[] bytes = Files.readAllBytes(file);
     Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length / 2));
-    assertEquals(List.of(), archive(true).options());
+    assertEquals(List.of(), archive(true).jvmOptionsForLoading());
     assertEquals(List.of(), files());
     bytes[bytes.length / 2] ^= 1;
     Files.write(file, bytes);
-    assertEquals(List.of(), archive(true).options());
+    assertEquals(List.of(), archive(true).jvmOptionsForLoading());
     assertEquals(List.of(), files());
   }
 
   @Test
   void directoriesOfClassesAreNotArchived() throws Exception {
     jar = Files.createDirectories(directory.resolve("classes"));
-    assertEquals(List.of(), archive(true).recording());
+    assertEquals(List.of(), archive(true).jvmOptionsForRecording());
   }
 
   @Test
@@ -176,7 +176,7 @@ class ClassArchiveTest {
   void toleratesUnwritableArchiveDirectory() throws Exception {
     Files.writeString(kept, "a file where the directory should be");
     record();
-    assertEquals(List.of(), archive(true).options());
+    assertEquals(List.of(), archive(true).jvmOptionsForLoading());
     assertTrue(Files.isRegularFile(kept));
   }
 }

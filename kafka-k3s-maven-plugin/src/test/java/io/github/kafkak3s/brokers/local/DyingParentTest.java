@@ -53,7 +53,7 @@ class DyingParentTest {
   }
 
   private static LocalCluster prepare(Path directory) throws Exception {
-    ManifestModel bundle = LocalBundles.golden("single");
+    ManifestModel bundle = LocalBundles.loadGolden("single");
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -69,7 +69,7 @@ class DyingParentTest {
     assertTrue(line != null, "no line " + start);
   }
 
-  private static boolean runs(Process parent, String mainClass) {
+  private static boolean hasChildRunning(Process parent, String mainClass) {
     return parent
         .descendants()
         .anyMatch(process -> process
@@ -108,8 +108,8 @@ class DyingParentTest {
           () -> read(directory.resolve("parent.log")));
       int port = Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
       switch (moment) {
-        case "format" -> await(process -> runs(process, "StorageTool"), parent);
-        case "start" -> await(process -> runs(process, "kafka.Kafka"), parent);
+        case "format" -> await(process -> hasChildRunning(process, "StorageTool"), parent);
+        case "start" -> await(process -> hasChildRunning(process, "kafka.Kafka"), parent);
         default -> awaitLine(out, moment);
       }
       List<ProcessHandle> children = parent.descendants().toList();

@@ -83,8 +83,8 @@ class FormatScriptTest {
           place.resolve(pod + ".properties"),
           data.textAt(pod + ".properties").replace("/var/lib/kafka", disks.toString()));
       this.policy = Files.writeString(place.resolve("format.policy"), data.textAt("format.policy"));
-      Path storage = executable(place.resolve("kafka-storage"), tool);
-      Path run = executable(place.resolve("kafka-run-class"), program);
+      Path storage = writeExecutable(place.resolve("kafka-storage"), tool);
+      Path run = writeExecutable(place.resolve("kafka-run-class"), program);
       this.script = Files.writeString(
           place.resolve("format.sh"),
           data.textAt("format.sh")
@@ -95,13 +95,13 @@ class FormatScriptTest {
               .replace("/dev/termination-log", message.toString()));
     }
 
-    private static Path executable(Path file, String script) throws IOException {
+    private static Path writeExecutable(Path file, String script) throws IOException {
       Files.writeString(file, "#!/bin/sh\n" + script + "\n");
       assertTrue(file.toFile().setExecutable(true));
       return file;
     }
 
-    Path meta(String volume) {
+    Path metaPropertiesFile(String volume) {
       return disks.resolve(volume).resolve("kraft").resolve("meta.properties");
     }
 
@@ -150,8 +150,8 @@ class FormatScriptTest {
     Files.delete(init.policy);
     assertTrue(init.run().startsWith("1 "), "without a policy nothing is formatted");
     Files.writeString(init.policy, FORMED);
-    Files.createDirectories(init.meta("data").resolveSibling("__cluster_metadata-0"));
-    Files.writeString(init.meta("data"), "formatted");
+    Files.createDirectories(init.metaPropertiesFile("data").resolveSibling("__cluster_metadata-0"));
+    Files.writeString(init.metaPropertiesFile("data"), "formatted");
     init.assertFormats();
   }
 
@@ -160,7 +160,7 @@ class FormatScriptTest {
   void controllerRunsEmptyDiskCheckUntilFormatted(Shell shell) throws Exception {
     Init init =
         new Init(shell, "three-combined", "4.3.1", "kafka-1", "echo \"$@\"", "echo asks \"$@\"");
-    Path metadata = init.meta("data").resolveSibling("__cluster_metadata-0");
+    Path metadata = init.metaPropertiesFile("data").resolveSibling("__cluster_metadata-0");
     String asks = "asks io.github.kafkak3s.node.EmptyDisk " + init.properties + " " + init.policy;
     assertTrue(init.run().startsWith("0 " + asks + "\nformat --ignore-formatted "));
     Files.createDirectories(metadata);
@@ -197,12 +197,12 @@ class FormatScriptTest {
     String first = Files.readString(init.properties);
     assertEquals(first, Files.readString(kept));
 
-    Files.createDirectories(init.meta("data").getParent());
-    Files.writeString(init.meta("data"), "formatted");
+    Files.createDirectories(init.metaPropertiesFile("data").getParent());
+    Files.writeString(init.metaPropertiesFile("data"), "formatted");
     Files.writeString(init.properties, first + "newer=true\n");
     assertEquals("0 ", init.run(copy.toString()));
     assertEquals(first, Files.readString(kept), "after a restart of its node");
-    Files.delete(init.meta("data"));
+    Files.delete(init.metaPropertiesFile("data"));
     assertEquals("0 ", init.run(copy.toString()));
     assertEquals(first + "newer=true\n", Files.readString(kept), "with an empty disk");
   }
@@ -248,8 +248,8 @@ class FormatScriptTest {
   @MethodSource("shells")
   void refusesZooKeeperDiskOnController(Shell shell) throws Exception {
     Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
-    Files.createDirectories(init.meta("data").resolveSibling("orders-0"));
-    Files.writeString(init.meta("data"), "version=0\nbroker.id=1\n");
+    Files.createDirectories(init.metaPropertiesFile("data").resolveSibling("orders-0"));
+    Files.writeString(init.metaPropertiesFile("data"), "version=0\nbroker.id=1\n");
     init.assertRefuses(FORMED);
   }
 
@@ -274,24 +274,25 @@ class FormatScriptTest {
           .collect(Collectors.joining(" ", "exec ", " \"$@\""));
       Init init = new Init(Shell.SYSTEM, "jbod", "kafka-0", tool);
       assertTrue(init.run().startsWith("0 "));
-      String identity = Files.readString(init.meta("data-0"));
+      String identity = Files.readString(init.metaPropertiesFile("data-0"));
       assertTrue(identity.contains("node.id=0"), identity);
       assertTrue(identity.contains("cluster.id=q3mBf0RzTkSVh7nXw2LdYA"), identity);
 
       // Simulate the directory that Kafka creates on its first start.
-      Files.createDirectories(init.meta("data-0").resolveSibling("__cluster_metadata-0"));
+      Files.createDirectories(
+          init.metaPropertiesFile("data-0").resolveSibling("__cluster_metadata-0"));
       Files.writeString(init.policy, FORMED);
       RunDirectory.delete(init.disks.resolve("data-1"));
       assertTrue(init.run().startsWith("0 "));
-      assertTrue(Files.exists(init.meta("data-1")), "a lost data disk is formatted");
-      assertEquals(identity, Files.readString(init.meta("data-0")));
+      assertTrue(Files.exists(init.metaPropertiesFile("data-1")), "a lost data disk is formatted");
+      assertEquals(identity, Files.readString(init.metaPropertiesFile("data-0")));
 
       String script = Files.readString(init.script);
       Files.writeString(
           init.script, script.replace("q3mBf0RzTkSVh7nXw2LdYA", "Zz1mBf0RzTkSVh7nXw2LdY"));
       String said = init.run();
       assertTrue(said.startsWith("1 ") && said.contains("cluster.id"), said);
-      assertEquals(identity, Files.readString(init.meta("data-0")));
+      assertEquals(identity, Files.readString(init.metaPropertiesFile("data-0")));
 
       RunDirectory.delete(init.disks.resolve("data-0"));
       init.assertRefuses(FORMED);

@@ -28,9 +28,9 @@ class FormatStepTest {
   /**
    * Prepares a cluster with the given format policy, in a path that contains a space and a quote.
    */
-  private LocalCluster formed(String policy) throws Exception {
-    ManifestModel bundle = LocalBundles.changed(
-        CaseFiles.texts(GoldenBundles.deploy("kafka-3.9").resolve("kafka")),
+  private LocalCluster prepareClusterWithPolicy(String policy) throws Exception {
+    ManifestModel bundle = LocalBundles.loadWithChange(
+        CaseFiles.readFiles(GoldenBundles.compileToDirectory("kafka-3.9").resolve("kafka")),
         directory.resolve("bundle"),
         text -> text.replace("policy: |\n    bootstrap=true", "policy: |\n    " + policy));
     return LocalCluster.prepare(
@@ -43,7 +43,7 @@ class FormatStepTest {
 
   @Test
   void ignoresBootstrapFalseOnlyOnFirstFormat() throws Exception {
-    try (LocalCluster cluster = formed("bootstrap=false");
+    try (LocalCluster cluster = prepareClusterWithPolicy("bootstrap=false");
         ChildProcesses children = new ChildProcesses()) {
       assertEquals(
           List.of(new LocalChange(
@@ -80,7 +80,7 @@ class FormatStepTest {
    */
   @Test
   void formatsLostControllerDiskAfterOtherControllersConfirm() throws Exception {
-    ManifestModel bundle = LocalBundles.golden("smallest");
+    ManifestModel bundle = LocalBundles.loadGolden("smallest");
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -100,7 +100,7 @@ class FormatStepTest {
 
   @Test
   void skipsGuardForPodListedInReformat() throws Exception {
-    try (LocalCluster cluster = formed("bootstrap=false\n    reformat=kafka-1")) {
+    try (LocalCluster cluster = prepareClusterWithPolicy("bootstrap=false\n    reformat=kafka-1")) {
       assertEquals(
           List.of("kafka-0", "kafka-2"),
           cluster.pods().stream()

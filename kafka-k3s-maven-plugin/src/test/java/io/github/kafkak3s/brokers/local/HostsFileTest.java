@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HostsFileTest {
   private static List<String> lines(ManifestModel bundle) {
     KafkaCluster cluster = bundle.clusters().get(0);
-    return new HostsFile(bundle, cluster).lines(cluster.nodes(), node -> "127.1.2." + node.index());
+    return new HostsFile(bundle, cluster)
+        .sharedLines(cluster.nodes(), node -> "127.1.2." + node.index());
   }
 
   private static String names(String name) {
@@ -39,7 +40,7 @@ class HostsFileTest {
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.handWritten("environment")));
+        lines(LocalBundles.loadHandWritten("environment")));
   }
 
   @Test
@@ -49,15 +50,17 @@ class HostsFileTest {
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.handWritten(
+        lines(LocalBundles.loadHandWritten(
             "environment", directory, "  publishNotReadyAddresses: true\n", "")));
   }
 
   @Test
   void publishesPodThatBecomesReadyWithoutDns(@TempDir Path directory) throws Exception {
     String own = "events-0.events.default.svc.cluster.local";
-    ManifestModel bundle = LocalBundles.changed(
-        Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
+    ManifestModel bundle = LocalBundles.loadWithChange(
+        Map.of(
+            "one-node.yaml",
+            Files.readString(CaseFiles.groupDirectory("lint/bases/one-node.yaml"))),
         directory,
         text -> text.replace("1@localhost", "1@" + own)
             .replace("  selector: {app: events}", "  clusterIP: None\n  selector: {app: events}")
@@ -68,8 +71,10 @@ class HostsFileTest {
 
   @Test
   void infersUnsetNamespaceFromHostNames(@TempDir Path directory) throws Exception {
-    ManifestModel bundle = LocalBundles.changed(
-        Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
+    ManifestModel bundle = LocalBundles.loadWithChange(
+        Map.of(
+            "one-node.yaml",
+            Files.readString(CaseFiles.groupDirectory("lint/bases/one-node.yaml"))),
         directory,
         text -> text.replace("//events:9092", "//events.shop.svc.cluster.local:9092"));
     assertEquals(
@@ -87,22 +92,22 @@ class HostsFileTest {
             "127.1.2.0 " + names("events"),
             "127.1.2.1 " + names("events"),
             "127.1.2.2 " + names("events")),
-        lines(LocalBundles.handWritten(
+        lines(LocalBundles.loadHandWritten(
             "environment", directory, "serviceName: events-peers", "serviceName: other")));
   }
 
   @Test
   void includesPodsOwnHostName() {
-    ManifestModel bundle = LocalBundles.handWritten("environment");
+    ManifestModel bundle = LocalBundles.loadHandWritten("environment");
     KafkaNode node = bundle.nodes().get(1);
     assertEquals(
         "127.1.2.3 events-1.events-peers.streaming.svc.cluster.local events-1",
-        new HostsFile(bundle, bundle.clusters().get(0)).ownLine(node, "127.1.2.3"));
+        new HostsFile(bundle, bundle.clusters().get(0)).podHostNameLine(node, "127.1.2.3"));
   }
 
   @Test
   void reportsServicePortThatDiffersFromTargetPort(@TempDir Path directory) throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment",
         directory,
         "  - name: client\n    port: 9092\n    targetPort: client",

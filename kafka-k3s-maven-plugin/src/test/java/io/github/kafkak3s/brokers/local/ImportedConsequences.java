@@ -37,7 +37,7 @@ class ImportedConsequences {
   Path directory;
 
   static List<String> names() throws IOException {
-    try (Stream<Path> files = Files.list(CaseFiles.group("import"))) {
+    try (Stream<Path> files = Files.list(CaseFiles.groupDirectory("import"))) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.endsWith(".yaml"))
@@ -64,7 +64,7 @@ class ImportedConsequences {
   @ParameterizedTest
   @MethodSource("names")
   void importedClusterBecomesReady(String name) throws Exception {
-    Path file = CaseFiles.group("import").resolve(name);
+    Path file = CaseFiles.groupDirectory("import").resolve(name);
     Findings findings = new Findings();
     Optional<Compilation> compilation = KafkaCompiler.compile(file.getParent(), file, findings);
     assertEquals(List.of(), findings.sorted());
@@ -84,7 +84,7 @@ class ImportedConsequences {
         while (!provisioner.get().isDone() && System.nanoTime() < end) {
           Thread.sleep(100);
         }
-        assertFalse(provisioner.get().end().isEmpty());
+        assertFalse(provisioner.get().stopAndGetChanges().isEmpty());
       }
     }
   }

@@ -67,7 +67,7 @@ class InSyncScriptTest {
       for (String kept : List.of("data-0/__cluster_metadata-0", "data-1/old-0.5c-delete")) {
         Files.createDirectories(place.resolve(kept));
       }
-      starts(100);
+      setProcessStartTime(100);
       stubTool("echo 'Error while executing topic command : no topics are known'; exit 1");
     }
 
@@ -79,7 +79,7 @@ class InSyncScriptTest {
       return this;
     }
 
-    void starts(int moment) throws IOException {
+    void setProcessStartTime(int moment) throws IOException {
       Files.writeString(
           place.resolve("stat"),
           "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(moment));
@@ -90,7 +90,7 @@ class InSyncScriptTest {
       assertTrue(tool.toFile().setExecutable(true));
     }
 
-    void prints(String lines) throws IOException {
+    void stubToolOutput(String lines) throws IOException {
       Path file = Files.writeString(place.resolve("lines"), lines);
       stubTool("echo \"$@\" >'" + place.resolve("asked") + "'; cat '" + file + "'");
     }
@@ -121,10 +121,10 @@ class InSyncScriptTest {
   void countsOwnOutOfSyncReplicas(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
     for (String line : BEHIND) {
-      pod.prints(OTHERS + line);
+      pod.stubToolOutput(OTHERS + line);
       assertEquals("1 kafka-0 copies 1 of 3 partitions", pod.run(), line);
     }
-    pod.prints(BEHIND.get(1) + OTHERS + BEHIND.get(0));
+    pod.stubToolOutput(BEHIND.get(1) + OTHERS + BEHIND.get(0));
     assertEquals("1 kafka-0 copies 2 of 3 partitions", pod.run());
     assertEquals(
         "--command-config x --bootstrap-server kafka-0.kafka:9091 --describe"
@@ -136,13 +136,13 @@ class InSyncScriptTest {
   @MethodSource("shells")
   void cachesSuccessUntilKafkaRestarts(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
-    pod.prints(OTHERS);
+    pod.stubToolOutput(OTHERS);
     assertEquals("0", pod.run());
     pod.stubTool("echo asked; exit 1");
     assertEquals("0", pod.run());
-    pod.starts(101);
+    pod.setProcessStartTime(101);
     assertEquals("1 kafka-0 does not respond to kafka-topics.", pod.run());
-    pod.prints("");
+    pod.stubToolOutput("");
     assertEquals("0", pod.run());
   }
 

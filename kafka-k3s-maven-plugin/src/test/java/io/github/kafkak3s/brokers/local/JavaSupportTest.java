@@ -21,7 +21,7 @@ class JavaSupportTest {
    */
   @Test
   void rejectsSaslWithOldKafkaOnJava23OrLater() throws Exception {
-    List<KafkaNode> nodes = LocalBundles.golden("secured").nodes();
+    List<KafkaNode> nodes = LocalBundles.loadGolden("secured").nodes();
     LocalException refused =
         assertThrows(LocalException.class, () -> JavaSupport.check(release("3.9.0"), nodes, 25));
     assertEquals(
@@ -30,7 +30,7 @@ class JavaSupportTest {
         refused.getMessage());
     assertDoesNotThrow(() -> JavaSupport.check(release("3.9.0"), nodes, 22));
     assertDoesNotThrow(() -> JavaSupport.check(release("3.9.1"), nodes, 25));
-    List<KafkaNode> plain = LocalBundles.golden("smallest").nodes();
+    List<KafkaNode> plain = LocalBundles.loadGolden("smallest").nodes();
     assertDoesNotThrow(() -> JavaSupport.check(release("3.9.0"), plain, 25));
   }
 }

@@ -37,15 +37,15 @@ public final class LocalBundles {
   private LocalBundles() {}
 
   /** Loads the model of a golden bundle, such as {@code smallest}. */
-  public static ManifestModel golden(String name) throws IOException {
-    return loadModel(GoldenBundles.deploy(name));
+  public static ManifestModel loadGolden(String name) throws IOException {
+    return loadModel(GoldenBundles.compileToDirectory(name));
   }
 
   /** Loads the model of a valid hand-written bundle, such as {@code environment}. */
-  public static ManifestModel handWritten(String name) {
+  public static ManifestModel loadHandWritten(String name) {
     try {
       Path directory = Jimfs.newFileSystem(Configuration.unix()).getPath("/" + name);
-      CaseFiles.replace(directory, GoodBundles.texts(name));
+      CaseFiles.replace(directory, GoodBundles.readFiles(name));
       return loadModel(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -53,13 +53,14 @@ public final class LocalBundles {
   }
 
   /** Writes a hand-written bundle to a directory with one text replaced, and loads its model. */
-  public static ManifestModel handWritten(
+  public static ManifestModel loadHandWritten(
       String name, Path directory, String text, String replacement) throws IOException {
-    return changed(GoodBundles.texts(name), directory, each -> each.replace(text, replacement));
+    return loadWithChange(
+        GoodBundles.readFiles(name), directory, each -> each.replace(text, replacement));
   }
 
   /** Applies a change to each manifest, writes the results to a directory and loads the model. */
-  public static ManifestModel changed(
+  public static ManifestModel loadWithChange(
       Map<String, String> texts, Path directory, UnaryOperator<String> change) throws IOException {
     Map<String, String> changed = new TreeMap<>(texts);
     changed.replaceAll((file, text) -> change.apply(text));

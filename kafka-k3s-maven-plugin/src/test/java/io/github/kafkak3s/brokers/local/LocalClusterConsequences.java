@@ -33,19 +33,19 @@ class LocalClusterConsequences {
     "zones-and-disks, 4.1.2"
   })
   void generatedBundlesBecomeReady(String name, String release) throws Exception {
-    assertStartsAndRestarts(LocalBundles.golden(name), release, Addressing.OWN_ADDRESSES);
+    assertStartsAndRestarts(LocalBundles.loadGolden(name), release, Addressing.OWN_ADDRESSES);
   }
 
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @CsvSource({"environment, 4.0.2", "file, 4.0.2", "script, 4.0.2"})
   void handWrittenBundlesBecomeReady(String name, String release) throws Exception {
-    assertStartsAndRestarts(LocalBundles.handWritten(name), release, Addressing.OWN_ADDRESSES);
+    assertStartsAndRestarts(LocalBundles.loadHandWritten(name), release, Addressing.OWN_ADDRESSES);
   }
 
   @ParameterizedTest(name = "{0} on Kafka {1}")
   @CsvSource({"dedicated, 4.3.1", "outside, 4.3.1", "smallest, 3.9.2"})
   void podsOnSharedAddressBecomeReady(String name, String release) throws Exception {
-    assertStartsAndRestarts(LocalBundles.golden(name), release, Addressing.OWN_PORTS);
+    assertStartsAndRestarts(LocalBundles.loadGolden(name), release, Addressing.OWN_PORTS);
   }
 
   private void assertStartsAndRestarts(ManifestModel bundle, String release, Addressing addressing)

@@ -31,7 +31,7 @@ class LocalClusterTest {
 
   @Test
   void reportsLocalChangesAndBootstrapServers() throws Exception {
-    try (LocalCluster cluster = prepare(LocalBundles.golden("smallest"))) {
+    try (LocalCluster cluster = prepare(LocalBundles.loadGolden("smallest"))) {
       assertEquals(
           List.of("kafka-0", "kafka-1", "kafka-2"),
           cluster.pods().stream().map(LocalPod::name).toList());

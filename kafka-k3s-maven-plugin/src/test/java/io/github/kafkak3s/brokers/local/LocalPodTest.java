@@ -26,7 +26,7 @@ class LocalPodTest {
   Path directory;
 
   private PodPlan plan(FormatStep format, String script) throws Exception {
-    KafkaNode node = LocalBundles.handWritten("environment").nodes().get(2);
+    KafkaNode node = LocalBundles.loadHandWritten("environment").nodes().get(2);
     Path place = Files.createDirectories(directory.resolve("pod"));
     return new PodPlan(
         node,
@@ -49,7 +49,7 @@ class LocalPodTest {
   }
 
   /** Returns a format step that logs each call and fails if the config contains "refuse". */
-  private FormatStep counted(Path config) {
+  private FormatStep loggingFormatStep(Path config) {
     Path disk = directory.resolve("pod/disk");
     return new FormatStep(
         List.of(
@@ -69,10 +69,10 @@ class LocalPodTest {
     void on(LocalPod pod) throws Exception;
   }
 
-  private void with(FormatStep format, String script, Action action) throws Exception {
+  private void withPod(FormatStep format, String script, Action action) throws Exception {
     PodPlan plan = plan(format, script);
     try (ChildProcesses children = new ChildProcesses()) {
-      action.on(new LocalPod(plan, children, none()));
+      action.on(new LocalPod(plan, children, disabledClassArchive()));
     }
   }
 
@@ -82,13 +82,13 @@ class LocalPodTest {
     }
   }
 
-  private ClassArchive none() throws Exception {
+  private ClassArchive disabledClassArchive() throws Exception {
     return new ClassArchive(LocalBundles.jars("4.3.1"), directory, false);
   }
 
   @Test
   void keepsExitCodeAndOutputAcrossRestarts() throws Exception {
-    with(FormatStep.NOTHING, "echo $GREETING; exit 7", pod -> {
+    withPod(FormatStep.NOTHING, "echo $GREETING; exit 7", pod -> {
       assertEquals("events-2", pod.name());
       assertEquals(2, pod.id());
       assertEquals(State.DOWN, pod.state());
@@ -105,14 +105,14 @@ class LocalPodTest {
 
   @Test
   void doesNotStartWhenFormatStepFails() throws Exception {
-    with(step("echo not this disk; exit 1"), "echo started", pod -> {
+    withPod(step("echo not this disk; exit 1"), "echo started", pod -> {
       assertEquals(Optional.of("not this disk"), pod.start());
       assertEquals(State.DOWN, pod.state());
       assertEquals(List.of("not this disk"), Files.readAllLines(pod.log()));
     });
   }
 
-  private static long calls(LocalPod pod) throws Exception {
+  private static long countFormatCalls(LocalPod pod) throws Exception {
     return Files.readAllLines(pod.log()).stream().filter("formats"::equals).count();
   }
 
@@ -125,53 +125,53 @@ class LocalPodTest {
   void skipsFormatStepWhenDiskAndConfigAreUnchanged() throws Exception {
     Path config = Files.writeString(directory.resolve("server.properties"), "node.id=2");
     Path properties = directory.resolve("pod/disk/meta.properties");
-    with(counted(config), "exec sleep 600", pod -> {
+    withPod(loggingFormatStep(config), "exec sleep 600", pod -> {
       startAndKill(pod);
       startAndKill(pod);
-      assertEquals(1, calls(pod), "the disk is unchanged");
+      assertEquals(1, countFormatCalls(pod), "the disk is unchanged");
 
       pod.loseDisks();
       startAndKill(pod);
-      assertEquals(2, calls(pod), "the disk is empty");
+      assertEquals(2, countFormatCalls(pod), "the disk is empty");
 
       Files.writeString(properties, "node.id=7");
       startAndKill(pod);
-      assertEquals(3, calls(pod), "the disk belongs to another node");
+      assertEquals(3, countFormatCalls(pod), "the disk belongs to another node");
 
       pod.detachDisks();
       startAndKill(pod);
-      assertEquals(4, calls(pod), "the disk is detached");
+      assertEquals(4, countFormatCalls(pod), "the disk is detached");
       pod.attachDisks();
       startAndKill(pod);
-      assertEquals(4, calls(pod), "the disk is reattached unchanged");
+      assertEquals(4, countFormatCalls(pod), "the disk is reattached unchanged");
 
       pod.allowFormat();
       startAndKill(pod);
-      assertEquals(5, calls(pod), "reformatting was allowed");
+      assertEquals(5, countFormatCalls(pod), "reformatting was allowed");
 
       Files.writeString(config, "node.id=3");
       startAndKill(pod);
-      assertEquals(6, calls(pod), "its options have changed");
+      assertEquals(6, countFormatCalls(pod), "its options have changed");
 
       Files.writeString(config, "refuse");
       assertTrue(pod.start().isPresent());
       assertTrue(pod.start().isPresent());
-      assertEquals(8, calls(pod), "a failed step runs again");
+      assertEquals(8, countFormatCalls(pod), "a failed step runs again");
     });
   }
 
   @Test
   void repeatsFormatStepWhenDiskStaysUnformatted() throws Exception {
-    with(step("echo formats"), "exec sleep 600", pod -> {
+    withPod(step("echo formats"), "exec sleep 600", pod -> {
       startAndKill(pod);
       startAndKill(pod);
-      assertEquals(2, calls(pod));
+      assertEquals(2, countFormatCalls(pod));
     });
   }
 
   @Test
   void rejectsStartAndDiskLossWhileRunning() throws Exception {
-    with(FormatStep.NOTHING, "exec sleep 600", pod -> {
+    withPod(FormatStep.NOTHING, "exec sleep 600", pod -> {
       assertEquals(Optional.empty(), pod.start());
       assertTrue(pod.pid().isPresent());
       assertEquals(State.STARTING, pod.state());
@@ -187,7 +187,7 @@ class LocalPodTest {
   @Test
   void terminateSendsSigtermWithoutClosingStdin() throws Exception {
     String script = "trap 'echo asked; exit 3' TERM; echo ready; while :; do sleep 0.05; done";
-    with(FormatStep.NOTHING, script, pod -> {
+    withPod(FormatStep.NOTHING, script, pod -> {
       pod.start();
       while (!Files.readString(pod.log()).contains("ready")) {
         Thread.sleep(10);
@@ -201,7 +201,7 @@ class LocalPodTest {
 
   @Test
   void lastErrorsReturnsMostRecentErrorLines() throws Exception {
-    with(FormatStep.NOTHING, "exit 0", pod -> {
+    withPod(FormatStep.NOTHING, "exit 0", pod -> {
       StringBuilder log = new StringBuilder("[2026-01-01 00:00:00,000] INFO an ERROR word (x)\n");
       for (int i = 0; i < 7; i++) {
         log.append("[2026-01-01 00:00:0").append(i).append(",000] ERROR fault ").append(i);
@@ -219,14 +219,14 @@ class LocalPodTest {
   void lastErrorsReturnsOutputWhenJvmFailsToStart() throws Exception {
     String script =
         "echo; echo 'Error occurred during initialization of VM'; echo Too small; exit ";
-    with(FormatStep.NOTHING, script + 1, pod -> {
+    withPod(FormatStep.NOTHING, script + 1, pod -> {
       Files.writeString(pod.log(), "of an earlier start\n");
       pod.start();
       awaitDown(pod);
       assertEquals(
           List.of("Error occurred during initialization of VM", "Too small"), pod.lastErrors());
     });
-    with(FormatStep.NOTHING, script + 0, pod -> {
+    withPod(FormatStep.NOTHING, script + 0, pod -> {
       pod.start();
       awaitDown(pod);
       assertEquals(List.of(), pod.lastErrors(), "it has not failed");
@@ -238,6 +238,6 @@ class LocalPodTest {
     PodPlan plan = plan(FormatStep.NOTHING, "echo started");
     ChildProcesses children = new ChildProcesses();
     children.close();
-    assertThrows(LocalException.class, new LocalPod(plan, children, none())::start);
+    assertThrows(LocalException.class, new LocalPod(plan, children, disabledClassArchive())::start);
   }
 }

@@ -27,7 +27,8 @@ class LocalTokensTest {
 
   @Test
   void enforcesAclsForTokenUsers() throws Exception {
-    ManifestModel bundle = LocalBundles.loadModel(GoldenBundles.deploy("oauth").resolve("alone"));
+    ManifestModel bundle =
+        LocalBundles.loadModel(GoldenBundles.compileToDirectory("oauth").resolve("alone"));
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -41,11 +42,11 @@ class LocalTokensTest {
       while (!provisioner.isDone()) {
         Thread.sleep(100);
       }
-      provisioner.end();
+      provisioner.stopAndGetChanges();
       Path log = run.resolve("client.log");
       try (LabClient client = new LabClient(
           cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log)) {
-        client.as(cluster.users().orElseThrow().resolve("shop.properties"));
+        client.loadConfig(cluster.users().orElseThrow().resolve("shop.properties"));
         assertEquals(5, client.produce("orders.placed", 5));
         String refusal = client.expectFailure("produce", "orders.audit", "1");
         assertTrue(refusal.contains("TopicAuthorization"), refusal);

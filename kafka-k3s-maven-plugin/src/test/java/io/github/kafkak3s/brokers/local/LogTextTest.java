@@ -28,7 +28,7 @@ class LogTextTest {
             "ERROR Exiting Kafka (kafka.Kafka$): org.example.StartException: no login module:"
                 + " Caused by: java.io.IOException",
             "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space"),
-        LogText.errors("""
+        LogText.extractErrors("""
             INFO starting (kafka.Kafka$)
             ERROR Exiting Kafka (kafka.Kafka$)
             org.example.StartException: no login module

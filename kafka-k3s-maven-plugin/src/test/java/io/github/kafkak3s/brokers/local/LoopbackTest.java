@@ -22,7 +22,11 @@ class LoopbackTest {
     try (Loopback one = Loopback.claim(2);
         Loopback other = Loopback.claim(2)) {
       List<String> addresses = Stream.of(one, other)
-          .flatMap(run -> Stream.of(run.pod(0), run.pod(1), run.localhost(0), run.localhost(1)))
+          .flatMap(run -> Stream.of(
+              run.podAddress(0),
+              run.podAddress(1),
+              run.localhostAddress(0),
+              run.localhostAddress(1)))
           .toList();
       assertEquals(8, Set.copyOf(addresses).size(), addresses::toString);
       assertEquals(
@@ -37,7 +41,7 @@ class LoopbackTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per pod")
   void reservationAvoidsCommonKafkaPorts() throws Exception {
     for (int port : List.of(9092, 9093, 19092, 29092, 29093)) {
-      Optional<ServerSocket> container = Loopback.bound("0.0.0.0", port);
+      Optional<ServerSocket> container = Loopback.tryBind("0.0.0.0", port);
       if (container.isEmpty()) {
         // Another process on this machine already uses the port.
         continue;
@@ -45,7 +49,7 @@ class LoopbackTest {
       Loopback.claim(1).close();
       container.get().close();
       try (Loopback run = Loopback.claim(1)) {
-        assertTrue(Loopback.isFree(run.pod(0), port), () -> "port " + port);
+        assertTrue(Loopback.isFree(run.podAddress(0), port), () -> "port " + port);
       }
     }
   }

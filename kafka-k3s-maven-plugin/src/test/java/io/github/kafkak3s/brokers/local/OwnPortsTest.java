@@ -38,7 +38,7 @@ class OwnPortsTest {
   Path directory;
 
   private LocalCluster prepare(String golden, String release, boolean fold) throws Exception {
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -48,7 +48,7 @@ class OwnPortsTest {
 
   private LocalCluster prepare(Path directory, String golden, String host, int port)
       throws Exception {
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -116,7 +116,7 @@ class OwnPortsTest {
 
   @Test
   void concurrentClustersUseDifferentPorts(@TempDir Path other) throws Exception {
-    ManifestModel bundle = LocalBundles.golden("single");
+    ManifestModel bundle = LocalBundles.loadGolden("single");
     try (LocalCluster one = prepare("single", "4.3.1", false);
         LocalCluster two = LocalCluster.prepare(
             bundle,
@@ -146,7 +146,7 @@ class OwnPortsTest {
   @Test
   void reportsUnavailablePortAndLikelyOwner(@TempDir Path other) throws Exception {
     int port = freePorts();
-    try (ServerSocket container = Loopback.bound("127.0.0.1", port + 1).orElseThrow()) {
+    try (ServerSocket container = Loopback.tryBind("127.0.0.1", port + 1).orElseThrow()) {
       assertEquals(
           "Port " + container.getLocalPort() + " of 127.0.0.1, for listener CLIENT of kafka-1, is"
               + " taken, perhaps by another Kafka or a container. Stop what listens there, or begin"
@@ -287,7 +287,7 @@ class OwnPortsTest {
    */
   @Test
   void singleNodeServesLocalClients() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten("environment");
+    ManifestModel bundle = LocalBundles.loadHandWritten("environment");
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),

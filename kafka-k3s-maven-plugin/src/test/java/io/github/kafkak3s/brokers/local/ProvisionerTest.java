@@ -43,7 +43,7 @@ class ProvisionerTest {
 
   @Test
   void appliesDeclaredStateToSingleNode() throws Exception {
-    ManifestModel bundle = LocalBundles.golden("secured");
+    ManifestModel bundle = LocalBundles.loadGolden("secured");
     Path users;
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
@@ -62,7 +62,7 @@ class ProvisionerTest {
       while (!provisioner.isDone() && System.nanoTime() < end) {
         Thread.sleep(100);
       }
-      List<String> changes = provisioner.end();
+      List<String> changes = provisioner.stopAndGetChanges();
       assertTrue(
           changes.containsAll(List.of(
               "create topic orders.placed partitions=12 retention.ms=604800000",
@@ -93,7 +93,7 @@ class ProvisionerTest {
     assertEquals(
         "default min.insync.replicas=1\n"
             + "topic orders partitions=6 replicas=1 min.insync.replicas=1 retention.ms=5\n",
-        Provisioner.forBrokers(
+        Provisioner.adaptStateToLocalCluster(
             "default min.insync.replicas=2\n"
                 + "topic orders partitions=6 replicas=3 min.insync.replicas=2 retention.ms=5\n",
             1));
@@ -101,6 +101,6 @@ class ProvisionerTest {
 
   @Test
   void skipsProvisionerWhenNothingIsDeclared() throws Exception {
-    assertEquals(Optional.empty(), Provisioner.start(LocalBundles.golden("smallest"), null));
+    assertEquals(Optional.empty(), Provisioner.start(LocalBundles.loadGolden("smallest"), null));
   }
 }

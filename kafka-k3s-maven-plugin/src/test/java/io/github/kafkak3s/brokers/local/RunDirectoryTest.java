@@ -28,12 +28,12 @@ class RunDirectoryTest {
   @TempDir
   Path root;
 
-  private String refusal(Path directory) {
+  private String claimErrorMessage(Path directory) {
     return assertThrows(LocalException.class, () -> RunDirectory.claim(directory))
         .getMessage();
   }
 
-  private Path leftover(String... lines) throws IOException {
+  private Path createLeftoverDirectory(String... lines) throws IOException {
     Path directory = Files.createDirectories(root.resolve("local"));
     Files.write(directory.resolve(RunDirectory.MARK), List.of(lines));
     Files.createDirectories(directory.resolve("pods/kafka-0"));
@@ -44,7 +44,7 @@ class RunDirectoryTest {
   @Test
   void rejectsNonEmptyDirectoryWithoutMarker() throws Exception {
     Path file = Files.writeString(root.resolve("precious.txt"), "precious");
-    String message = refusal(root);
+    String message = claimErrorMessage(root);
     assertTrue(message.contains(root.toString()), message);
     assertEquals("precious", Files.readString(file));
     assertFalse(Files.exists(root.resolve(RunDirectory.MARK)));
@@ -56,14 +56,14 @@ class RunDirectoryTest {
     assertEquals(
         "The directory " + file
             + " cannot be used: something else has that name. Correct that, or name another directory.",
-        refusal(file));
+        claimErrorMessage(file));
     assertEquals("precious", Files.readString(file));
   }
 
   @Test
   void rejectsMarkerWithWrongHeader() throws Exception {
-    Path directory = leftover("something else", GONE);
-    String message = refusal(directory);
+    Path directory = createLeftoverDirectory("something else", GONE);
+    String message = claimErrorMessage(directory);
     assertTrue(message.contains("was not written by this plugin"), message);
     assertTrue(Files.exists(directory.resolve("pods/kafka-0/kafka.log")));
     assertEquals(
@@ -73,7 +73,7 @@ class RunDirectoryTest {
   @Test
   void deletesLeftoversOfDeadRun() throws Exception {
     Path outside = Files.writeString(root.resolve("outside"), "stays");
-    Path directory = leftover(HEADER, GONE);
+    Path directory = createLeftoverDirectory(HEADER, GONE);
     Files.createSymbolicLink(directory.resolve("link"), root);
     try (RunDirectory claimed = RunDirectory.claim(directory)) {
       assertEquals(directory.toAbsolutePath(), claimed.path());
@@ -99,7 +99,7 @@ class RunDirectoryTest {
     RunDirectory.claim(directory).close();
     try (RunDirectory one = RunDirectory.claim(directory.resolve("kafka-one"))) {
       Path file = Files.writeString(one.path().resolve("data"), "mine");
-      String message = refusal(directory);
+      String message = claimErrorMessage(directory);
       assertTrue(message.contains("uses the directory " + one.path()), message);
       assertEquals("mine", Files.readString(file));
     }
@@ -110,7 +110,7 @@ class RunDirectoryTest {
     Path directory = root.resolve("local");
     try (RunDirectory first = RunDirectory.claim(directory)) {
       Files.writeString(first.path().resolve("data"), "mine");
-      String message = refusal(directory);
+      String message = claimErrorMessage(directory);
       assertTrue(message.contains("process " + ProcessHandle.current().pid()), message);
       assertTrue(Files.exists(directory.resolve("data")));
     }
@@ -177,8 +177,9 @@ class RunDirectoryTest {
     Process owner = new ProcessBuilder("sleep", "600").start();
     try {
       Instant start = owner.info().startInstant().orElseThrow();
-      Path directory = leftover(HEADER, "owner " + owner.pid() + " " + start.toEpochMilli());
-      String message = refusal(directory);
+      Path directory =
+          createLeftoverDirectory(HEADER, "owner " + owner.pid() + " " + start.toEpochMilli());
+      String message = claimErrorMessage(directory);
       assertTrue(message.contains("process " + owner.pid()), message);
       assertTrue(Files.exists(directory.resolve("pods")));
     } finally {

@@ -19,7 +19,7 @@ record Shell(List<String> command, String path) {
 
   /** Returns dash, Debian's strict POSIX shell, or empty if it is not installed. */
   static Optional<Shell> dash() {
-    return program("dash").map(dash -> new Shell(List.of(dash.toString()), "/usr/bin:/bin"));
+    return findExecutable("dash").map(dash -> new Shell(List.of(dash.toString()), "/usr/bin:/bin"));
   }
 
   /**
@@ -27,7 +27,7 @@ record Shell(List<String> command, String path) {
    * installed.
    */
   static Optional<Shell> busybox() throws IOException {
-    Optional<Path> busybox = program("busybox");
+    Optional<Path> busybox = findExecutable("busybox");
     if (busybox.isPresent()) {
       Path applets = Files.createDirectories(CaseFiles.forkDirectory("busybox"));
       for (String applet :
@@ -42,7 +42,7 @@ record Shell(List<String> command, String path) {
     return Optional.empty();
   }
 
-  private static Optional<Path> program(String name) {
+  private static Optional<Path> findExecutable(String name) {
     return List.of("/usr/bin", "/bin", "/usr/local/bin").stream()
         .map(directory -> Path.of(directory, name))
         .filter(Files::isExecutable)

@@ -45,11 +45,11 @@ class ThirdPartyPodsTest {
         new LocalSettings(directory.resolve("local"), addressing, Optional.empty(), fold));
   }
 
-  private String refusal(ManifestModel bundle) {
+  private String prepareErrorMessage(ManifestModel bundle) {
     return assertThrows(LocalException.class, () -> prepare(bundle).close()).getMessage();
   }
 
-  private static String file(LocalPod pod) throws Exception {
+  private static String readServerProperties(LocalPod pod) throws Exception {
     List<String> command = pod.plan().command();
     return Files.readString(Path.of(command.get(command.size() - 1)));
   }
@@ -68,9 +68,9 @@ class ThirdPartyPodsTest {
         }
       }
       Map<String, String> options =
-          new TreeMap<>(PropertiesText.parse(file(pod)).toMap());
+          new TreeMap<>(PropertiesText.parse(readServerProperties(pod)).toMap());
       assertEquals(
-          PropertiesText.parse(file(pod)).toMap().get("log.dirs"),
+          PropertiesText.parse(readServerProperties(pod)).toMap().get("log.dirs"),
           pod.plan().disks().get(0).toString());
       replaced.forEach(options::remove);
       assertTrue(expected.size() > 10, expected::toString);
@@ -80,7 +80,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void writesEnvironmentSettingsToPropertiesFile() throws Exception {
-    try (LocalCluster cluster = prepare(LocalBundles.handWritten("environment"))) {
+    try (LocalCluster cluster = prepare(LocalBundles.loadHandWritten("environment"))) {
       assertEquals(3, cluster.pods().size());
       assertOptions(cluster);
       LocalPod pod = cluster.pods().get(1);
@@ -99,7 +99,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void writesScriptSettingsToPropertiesFile() throws Exception {
-    try (LocalCluster cluster = prepare(LocalBundles.handWritten("script"))) {
+    try (LocalCluster cluster = prepare(LocalBundles.loadHandWritten("script"))) {
       assertOptions(cluster);
       FormatStep format = cluster.pods().get(2).plan().format();
       assertTrue(format.command().contains("kafka.tools.StorageTool"), format::toString);
@@ -110,14 +110,17 @@ class ThirdPartyPodsTest {
 
   @Test
   void keepsMountedFileVerbatimAndPassesItsVariables() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten("file");
+    ManifestModel bundle = LocalBundles.loadHandWritten("file");
     KafkaNode node = bundle.nodes().get(0);
-    String verbatim = node.readFile().orElseThrow().text().text().known().orElseThrow();
+    String verbatim =
+        node.propertiesFileInUse().orElseThrow().text().text().valueIfKnown().orElseThrow();
     try (LocalCluster cluster = prepare(bundle)) {
       LocalPod pod = cluster.pods().get(2);
-      assertTrue(file(pod).startsWith(verbatim + "\n\n# "), file(pod));
-      Map<String, String> added =
-          PropertiesText.parse(file(pod).substring(verbatim.length())).toMap();
+      assertTrue(
+          readServerProperties(pod).startsWith(verbatim + "\n\n# "), readServerProperties(pod));
+      Map<String, String> added = PropertiesText.parse(
+              readServerProperties(pod).substring(verbatim.length()))
+          .toMap();
       assertEquals(
           List.of(
               "listeners",
@@ -135,14 +138,14 @@ class ThirdPartyPodsTest {
 
   @Test
   void keepsExplicitInternalTopicPartitionCounts() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "script",
         directory.resolve("bundle"),
         "num.partitions=6",
         "num.partitions=6\n    offsets.topic.num.partitions=12");
     try (LocalCluster cluster = prepare(bundle)) {
       Map<String, String> options =
-          PropertiesText.parse(file(cluster.pods().get(0))).toMap();
+          PropertiesText.parse(readServerProperties(cluster.pods().get(0))).toMap();
       assertEquals("12", options.get("offsets.topic.num.partitions"));
       assertEquals("3", options.get("transaction.state.log.num.partitions"));
     }
@@ -152,7 +155,7 @@ class ThirdPartyPodsTest {
   void initialControllersRequireOwnAddressesOrSingleNode() throws Exception {
     String controllers =
         "0@events-0.events-peers.streaming.svc.cluster.local:9093:" + "q3mBf0RzTkSVh7nXw2LdYA";
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "script",
         directory.resolve("bundle"),
         "--cluster-id \"$CLUSTER_ID\"",
@@ -177,7 +180,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void supportsConfigFileMountedWithSubPath() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "file",
         directory.resolve("bundle"),
         "mountPath: /etc/events\n",
@@ -188,13 +191,15 @@ class ThirdPartyPodsTest {
       assertEquals(
           pod.plan().directory().resolve("files/etc/events/server.properties").toString(),
           command.get(command.size() - 1));
-      assertTrue(file(pod).contains("listeners=PEERS://" + pod.plan().address()), file(pod));
+      assertTrue(
+          readServerProperties(pod).contains("listeners=PEERS://" + pod.plan().address()),
+          readServerProperties(pod));
     }
   }
 
   @Test
   void resolvesPodIpFieldRef() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment", directory.resolve("bundle"), "        - name: CLUSTER_ID\n", """
                 - name: POD_IP
                   valueFrom:
@@ -208,27 +213,27 @@ class ThirdPartyPodsTest {
       LocalPod pod = cluster.pods().get(0);
       assertEquals(
           "at " + pod.plan().address(),
-          PropertiesText.parse(file(pod)).toMap().get("ssl.allow.dn.changes"));
+          PropertiesText.parse(readServerProperties(pod)).toMap().get("ssl.allow.dn.changes"));
     }
   }
 
   @Test
   void usesPodAddressForHostComputedByScript() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "script", directory.resolve("bundle"), "CLIENT://${host}:", "CLIENT://$(own-address):");
     try (LocalCluster cluster = prepare(bundle)) {
       LocalPod pod = cluster.pods().get(2);
       String client = pod.plan().address() + ":9092";
       assertEquals(
           "PEERS://events-2.events-peers.streaming.svc.cluster.local:9091,CLIENT://" + client,
-          PropertiesText.parse(file(pod)).toMap().get("advertised.listeners"));
+          PropertiesText.parse(readServerProperties(pod)).toMap().get("advertised.listeners"));
       assertEquals(Map.of("CLIENT", client), pod.endpoints());
     }
   }
 
   @Test
   void rejectsUnknownNodeIdWithSourceLocation() throws Exception {
-    String message = refusal(LocalBundles.handWritten(
+    String message = prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "metadata.labels['apps.kubernetes.io/pod-index']",
@@ -239,7 +244,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void rejectsUnknownValueWithSourceLocation() throws Exception {
-    String message = refusal(LocalBundles.handWritten(
+    String message = prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "        - name: KAFKA_NUM_PARTITIONS\n          value: \"6\"\n",
@@ -256,7 +261,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void rejectsUnknownStartCommandWithSourceLocation() throws Exception {
-    String message = refusal(LocalBundles.handWritten(
+    String message = prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "docker.io/apache/kafka:",
@@ -268,7 +273,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void rejectsVolumeNameThatIsNotAValidPath() throws Exception {
-    String message = refusal(LocalBundles.handWritten(
+    String message = prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "name: data\n          mountPath:",
@@ -281,7 +286,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void rejectsPathTraversalInWorkloadName() throws Exception {
-    String message = refusal(LocalBundles.handWritten(
+    String message = prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "kind: StatefulSet\nmetadata:\n  name: events\n",
@@ -294,17 +299,17 @@ class ThirdPartyPodsTest {
 
   @Test
   void releasesDirectoryWhenPreparationFails() throws Exception {
-    refusal(LocalBundles.handWritten(
+    prepareErrorMessage(LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "docker.io/apache/kafka:",
         "example.org/own/kafka:"));
-    prepare(LocalBundles.handWritten("environment")).close();
+    prepare(LocalBundles.loadHandWritten("environment")).close();
   }
 
   @Test
   void replacesAndReportsHeapAgentAndGcOptions() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment", directory.resolve("bundle"), "        - name: KAFKA_HEAP_OPTS\n", """
                 - name: KAFKA_JVM_PERFORMANCE_OPTS
                   value: -server -XX:+UseG1GC -Dorg.example.a=1
@@ -335,7 +340,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void keepsBundleHeapBelowLocalDefault() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment", directory.resolve("bundle"), "-Xms1g -Xmx1g", "-Xms64m -Xmx160m");
     try (LocalCluster cluster = prepare(bundle)) {
       assertTrue(cluster.pods().get(0).plan().command().contains("-Xmx160m"));
@@ -345,7 +350,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void increasesHeapForLargeLogCleanerBuffer() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment", directory.resolve("bundle"), "        - name: KAFKA_HEAP_OPTS\n", """
                 - name: KAFKA_LOG_CLEANER_DEDUPE_BUFFER_SIZE
                   value: "536870912"
@@ -356,8 +361,8 @@ class ThirdPartyPodsTest {
     }
   }
 
-  private String refusal(String heap, Addressing addressing) {
-    ManifestModel bundle = LocalBundles.handWritten("environment");
+  private String prepareErrorMessage(String heap, Addressing addressing) {
+    ManifestModel bundle = LocalBundles.loadHandWritten("environment");
     LocalSettings settings =
         new LocalSettings(directory.resolve("local"), addressing, Optional.of(heap), false);
     return assertThrows(
@@ -369,11 +374,11 @@ class ThirdPartyPodsTest {
 
   @Test
   void rejectsHeapLargerThanAvailableMemory() {
-    String message = refusal("9999999g", Addressing.OWN_ADDRESSES);
+    String message = prepareErrorMessage("9999999g", Addressing.OWN_ADDRESSES);
     assertTrue(message.startsWith("The cluster needs about 6442451"), message);
     assertTrue(message.contains("a smaller heap (kafka-k3s.rehearse.heap;"), message);
     assertFalse(message.contains("fold"), message);
-    message = refusal("9999999g", Addressing.OWN_PORTS);
+    message = prepareErrorMessage("9999999g", Addressing.OWN_PORTS);
     assertTrue(message.contains("run a single node (kafka-k3s.local.nodes=1)"), message);
     assertTrue(message.contains("a smaller heap (kafka-k3s.local.heap;"), message);
   }
@@ -384,14 +389,14 @@ class ThirdPartyPodsTest {
         "kafka-k3s.local.heap: \"128m\" is too small for events-0, whose log cleaner takes 128 MiB"
             + " when it starts (log.cleaner.dedupe.buffer.size). Give it 256m, or omit the"
             + " parameter.",
-        refusal("128m", Addressing.OWN_PORTS));
-    String message = refusal("1k", Addressing.OWN_ADDRESSES);
+        prepareErrorMessage("128m", Addressing.OWN_PORTS));
+    String message = prepareErrorMessage("1k", Addressing.OWN_ADDRESSES);
     assertTrue(message.startsWith("kafka-k3s.rehearse.heap: \"1k\" is too small"), message);
   }
 
   @Test
   void reportsSkippedSidecarContainer() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "      - name: kafka\n        image: docker.io/apache",
@@ -407,7 +412,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void fallsBackToInterBrokerListenerWhenClientListenerIsExternal() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -439,8 +444,10 @@ class ThirdPartyPodsTest {
   })
   void resolvesLocalhostToOwnPod(String listener, String voter, boolean isPrivate)
       throws Exception {
-    ManifestModel bundle = LocalBundles.changed(
-        Map.of("one-node.yaml", Files.readString(CaseFiles.group("lint/bases/one-node.yaml"))),
+    ManifestModel bundle = LocalBundles.loadWithChange(
+        Map.of(
+            "one-node.yaml",
+            Files.readString(CaseFiles.groupDirectory("lint/bases/one-node.yaml"))),
         directory.resolve("bundle"),
         text -> text.replace("CONTROLLER://:9093", listener)
             .replace("1@localhost:9093", voter)
@@ -448,7 +455,8 @@ class ThirdPartyPodsTest {
     try (LocalCluster cluster = prepare(bundle)) {
       LocalPod pod = cluster.pods().get(0);
       String address = pod.plan().address();
-      Map<String, String> options = PropertiesText.parse(file(pod)).toMap();
+      Map<String, String> options =
+          PropertiesText.parse(readServerProperties(pod)).toMap();
       assertEquals("1@localhost:9093", options.get("controller.quorum.voters"));
       assertEquals(
           "PLAINTEXT://" + address + ":9092,CONTROLLER://" + (isPrivate ? "localhost" : address)
@@ -467,7 +475,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void resolvesExternalNameAdvertisedBySinglePod() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -482,7 +490,7 @@ class ThirdPartyPodsTest {
 
   @Test
   void leavesWrongClusterDnsNameUnresolved() throws Exception {
-    ManifestModel bundle = LocalBundles.handWritten(
+    ManifestModel bundle = LocalBundles.loadHandWritten(
         "environment",
         directory.resolve("bundle"),
         "CLIENT://$(POD_NAME).events-peers.streaming.svc.cluster.local:9092",
@@ -508,7 +516,7 @@ class ThirdPartyPodsTest {
         "single",
         "zones-and-disks",
         "every-field")) {
-      ManifestModel bundle = LocalBundles.golden(name);
+      ManifestModel bundle = LocalBundles.loadGolden(name);
       try (LocalCluster cluster = prepare(bundle)) {
         assertEquals(bundle.nodes().size(), cluster.pods().size(), name);
         for (LocalPod pod : cluster.pods()) {

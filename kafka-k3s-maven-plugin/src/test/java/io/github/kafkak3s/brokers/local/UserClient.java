@@ -50,7 +50,7 @@ public record UserClient(Properties options) {
   private String write(String topic, String text, Map<String, String> more)
       throws InterruptedException {
     try (KafkaProducer<String, String> producer =
-        new KafkaProducer<>(with(more), new StringSerializer(), new StringSerializer())) {
+        new KafkaProducer<>(configWith(more), new StringSerializer(), new StringSerializer())) {
       if (!more.isEmpty()) {
         producer.initTransactions();
         producer.beginTransaction();
@@ -61,14 +61,14 @@ public record UserClient(Properties options) {
       }
       return DONE;
     } catch (ExecutionException | KafkaException e) {
-      return refusal(e);
+      return errorName(e);
     }
   }
 
   /**
    * Returns the simple name of the broker's error, unwrapping the producer's wrapper exceptions.
    */
-  private static String refusal(Exception e) {
+  private static String errorName(Exception e) {
     Throwable answer = e;
     while (answer.getCause() != null
         && (answer instanceof ExecutionException || answer.getClass() == KafkaException.class)) {
@@ -79,7 +79,7 @@ public record UserClient(Properties options) {
 
   /** Consumes the first record of a topic in a group. Returns its value or the exception's name. */
   public String read(String topic, String group) {
-    Properties all = with(Map.of("group.id", group, "auto.offset.reset", "earliest"));
+    Properties all = configWith(Map.of("group.id", group, "auto.offset.reset", "earliest"));
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of(topic));
@@ -96,7 +96,7 @@ public record UserClient(Properties options) {
     }
   }
 
-  private Properties with(Map<String, String> more) {
+  private Properties configWith(Map<String, String> more) {
     Properties all = new Properties();
     all.putAll(options);
     all.putAll(more);

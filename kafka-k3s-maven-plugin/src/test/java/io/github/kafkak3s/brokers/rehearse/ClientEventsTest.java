@@ -68,21 +68,21 @@ class ClientEventsTest {
         "[2026-11-24 10:00:00] WARN something",
         "");
     assertEquals(new Rehearsal.Traffic(3, 1, 1, 1, 0, 400, 7_700), ledger.traffic(8_100));
-    assertEquals(List.of(), ledger.unread(7_000));
+    assertEquals(List.of(), ledger.partitionsNotReadSince(7_000));
     assertEquals("TimeoutException: Expiring 1 record(s)", ledger.lastFailure());
     assertEquals(
         List.of("the drill-reader has ended: TopicAuthorizationException: Not authorized"),
-        recorder.nextProblems());
-    assertEquals(List.of(), recorder.nextProblems());
+        recorder.takeClientErrors());
+    assertEquals(List.of(), recorder.takeClientErrors());
   }
 
   @Test
   void podStateSpansAreContiguous() {
-    recorder.state("k-0", "down", 100);
-    recorder.state("k-0", "starting", 200);
-    recorder.state("k-0", "starting", 300);
-    recorder.state("k-0", "ready", 400);
-    recorder.state("k-0", "ready", 900);
+    recorder.recordPodState("k-0", "down", 100);
+    recorder.recordPodState("k-0", "starting", 200);
+    recorder.recordPodState("k-0", "starting", 300);
+    recorder.recordPodState("k-0", "ready", 400);
+    recorder.recordPodState("k-0", "ready", 900);
     assertEquals(
         List.of(
             new Span("k-0", 0, 200, "down"),

@@ -23,18 +23,18 @@ class ClusterStartTest {
 
   @BeforeEach
   void createThreeNodeCluster() throws Exception {
-    fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 500_000);
-    answer("0", List.of("0", "1", "2"), "0", "1", "2");
+    fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 500_000);
+    stubClusterState("0", List.of("0", "1", "2"), "0", "1", "2");
   }
 
   /** Stubs the quorum leader, the voters and the registered brokers. */
-  private void answer(String leader, List<String> voters, String... brokers) {
-    fake.answer("quorum", each -> {
+  private void stubClusterState(String leader, List<String> voters, String... brokers) {
+    fake.stubResponse("quorum", each -> {
       List<List<String>> rows = new ArrayList<>(List.of(List.of(leader)));
       voters.forEach(voter -> rows.add(List.of(voter, "20")));
       return rows;
     });
-    fake.answer("cluster", each -> {
+    fake.stubResponse("cluster", each -> {
       List<List<String>> rows = new ArrayList<>();
       for (String broker : brokers) {
         rows.add(List.of(broker, "kafka-" + broker, "9092", ""));
@@ -64,7 +64,7 @@ class ClusterStartTest {
 
   /** Makes broker 0 refuse connections until the given time, although it is registered. */
   private void refuseUntil(long ms) {
-    fake.answer(
+    fake.stubResponse(
         "cluster",
         each -> List.of(
             List.of("0", "kafka-0", "9092", fake.now() < ms ? "Connection refused" : ""),
@@ -92,8 +92,8 @@ class ClusterStartTest {
   @Test
   void restartsCrashedPodWithBackoff() throws Exception {
     FakeCluster.FakePod pod = fake.pod("kafka-1");
-    fake.in(1_000, () -> pod.crash(1));
-    fake.in(12_000, () -> pod.crash(1));
+    fake.scheduleAfter(1_000, () -> pod.crash(1));
+    fake.scheduleAfter(12_000, () -> pod.crash(1));
     StepActions.Result result = form();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
@@ -106,7 +106,7 @@ class ClusterStartTest {
     fake.pods.forEach(pod -> {
       pod.refusal = Optional.of("the metadata disk is empty");
     });
-    answer("-1", List.of());
+    stubClusterState("-1", List.of());
     StepActions.Result result = form();
     assertTrue(fake.now() < 10_000);
     assertFailsWith(
@@ -119,12 +119,12 @@ class ClusterStartTest {
     FakeCluster.FakePod pod = fake.pod("kafka-2");
     pod.boots = false;
     pod.errors = List.of("ERROR Exiting Kafka due to fatal exception");
-    fake.every(700, () -> {
+    fake.scheduleEvery(700, () -> {
       if (pod.state() == io.github.kafkak3s.brokers.local.PodHandle.State.STARTING) {
         pod.crash(1);
       }
     });
-    answer("0", List.of("0", "1", "2"), "0", "1");
+    stubClusterState("0", List.of("0", "1", "2"), "0", "1");
     StepActions.Result result = form();
     assertFailsWith("kafka-2 exited by itself", result);
     assertFailsWith("with exit code 1; ERROR Exiting Kafka due to fatal exception", result);
@@ -133,14 +133,14 @@ class ClusterStartTest {
 
   @Test
   void failsWhenVotersDifferFromControllers() throws Exception {
-    answer("1", List.of("1"), "0", "1", "2");
+    stubClusterState("1", List.of("1"), "0", "1", "2");
     assertFailsWith(
         "the quorum that node 1 leads has the voters 1, and the controllers are 0, 1, 2", form());
   }
 
   @Test
   void reportsVotersThatNeverFetched() throws Exception {
-    fake.answer(
+    fake.stubResponse(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "89"), List.of("2", "-1")));
     assertFailsWith(
@@ -149,7 +149,7 @@ class ClusterStartTest {
 
   @Test
   void reportsUnresolvableAdvertisedAddress() throws Exception {
-    fake.answer(
+    fake.stubResponse(
         "cluster",
         each -> List.of(
             List.of("0", "kafka-0.a", "9092", ""),
@@ -165,7 +165,7 @@ class ClusterStartTest {
   void explainsKnownLogMessages() throws Exception {
     fake.pod("kafka-1").log = Files.writeString(
         directory.resolve("log"), "WARN unexpected error code INCONSISTENT_CLUSTER_ID in FETCH");
-    fake.answer(
+    fake.stubResponse(
         "quorum",
         each -> List.of(List.of("0"), List.of("0", "90"), List.of("1", "-1"), List.of("2", "80")));
     assertFailsWith("kafka-1 runs; its disk is formatted for a different cluster id", form());
@@ -173,7 +173,7 @@ class ClusterStartTest {
 
   @Test
   void stopsAtRehearsalTimeout() throws Exception {
-    fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 20_000);
+    fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 20_000);
     assertThrows(RehearsalTimeoutException.class, this::form);
     assertTrue(fake.now() < 21_000);
   }

@@ -15,7 +15,7 @@ class DeniedClientsTest {
 
   @BeforeEach
   void createThreeNodeCluster() throws Exception {
-    fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 500_000);
+    fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 500_000);
     fake.context
         .refusedClients()
         .add(client("a wrong password", "wrong", "SaslAuthenticationException"));
@@ -28,12 +28,12 @@ class DeniedClientsTest {
 
   private List<String> failures(String wrong, String stranger) throws Exception {
     Map<String, String> exceptions = Map.of("wrong", wrong, "stranger", stranger);
-    fake.answer("refusal", arguments -> {
+    fake.stubResponse("refusal", arguments -> {
       assertEquals("drill", arguments.get(1));
       String exception = exceptions.get(arguments.get(0));
       return List.of(List.of(exception, exception.isEmpty() ? "" : exception + ": no"));
     });
-    return new DeniedClients(fake.context).failures("drill");
+    return new DeniedClients(fake.context).findUnexpectedResults("drill");
   }
 
   @Test
@@ -62,20 +62,20 @@ class DeniedClientsTest {
 
   @Test
   void reportsMissingResponse() throws Exception {
-    fake.answer("refusal", arguments -> null);
+    fake.stubResponse("refusal", arguments -> null);
     assertEquals(
         List.of(
             "a client connects to listener CLIENT with a wrong password and should get"
                 + " SaslAuthenticationException; the answer is not known: no answer in time",
             "a client connects to listener CLIENT with no ACL and should get"
                 + " TopicAuthorizationException; the answer is not known: no answer in time"),
-        new DeniedClients(fake.context).failures("drill"));
+        new DeniedClients(fake.context).findUnexpectedResults("drill"));
   }
 
   @Test
   void reportsNothingWithoutClientsToReject() throws Exception {
     fake.context.refusedClients().clear();
-    assertEquals(List.of(), new DeniedClients(fake.context).failures("drill"));
+    assertEquals(List.of(), new DeniedClients(fake.context).findUnexpectedResults("drill"));
     assertEquals("", new DeniedClients(fake.context).summary());
   }
 }

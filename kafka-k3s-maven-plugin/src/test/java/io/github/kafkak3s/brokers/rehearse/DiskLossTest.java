@@ -19,7 +19,7 @@ class DiskLossTest {
 
   @BeforeEach
   void createThreeNodeCluster() throws Exception {
-    ManifestModel bundle = LocalBundles.golden("kafka-3.9");
+    ManifestModel bundle = LocalBundles.loadGolden("kafka-3.9");
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     model =
         new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
@@ -29,8 +29,8 @@ class DiskLossTest {
       fake.ledger.sent("drill-0", number, fake.now());
       fake.ledger.acknowledged("drill-0", number, fake.now(), fake.now());
     }
-    fake.answer("stop", each -> List.of(List.of("0")));
-    fake.answer(
+    fake.stubResponse("stop", each -> List.of(List.of("0")));
+    fake.stubResponse(
         "verify",
         each -> List.of(
             isErased ? List.of("drill-0", "", "UnknownTopic") : List.of("drill-0", "0-9", "")));
@@ -39,7 +39,7 @@ class DiskLossTest {
 
   @Test
   void startsEmptyVotersFirstAndCountsLostRecords() throws Exception {
-    fake.in(6_000, () -> isErased = true);
+    fake.scheduleAfter(6_000, () -> isErased = true);
     StepActions.Result result = new DiskLoss(fake.context, model, new Guarantees(List.of())).run();
     assertFalse(result.hasPassed());
     assertEquals(
@@ -57,7 +57,7 @@ class DiskLossTest {
   @Test
   void reattachesDisksWhenFormatIsRefused() throws Exception {
     fake.pod("kafka-0").refusal = Optional.of("the cluster has already formed");
-    fake.in(1_000, () -> fake.pod("kafka-0").refusal = Optional.empty());
+    fake.scheduleAfter(1_000, () -> fake.pod("kafka-0").refusal = Optional.empty());
     StepActions.Result result = new DiskLoss(fake.context, model, new Guarantees(List.of())).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(

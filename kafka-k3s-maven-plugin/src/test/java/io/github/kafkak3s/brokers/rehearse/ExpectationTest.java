@@ -21,12 +21,12 @@ class ExpectationTest {
       Map.of("drill", new RehearsalContext.Topic(1, 3, 2));
 
   private static Expectation expectation(String golden) throws Exception {
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     return new Expectation(
         Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
   }
 
-  private static Map<String, Replicas> placed(String leader, String... others) {
+  private static Map<String, Replicas> replicaPlacement(String leader, String... others) {
     List<String> all = List.of(leader, others[0], others[1]);
     return Map.of("drill-0", new Replicas(leader, all, all));
   }
@@ -40,9 +40,9 @@ class ExpectationTest {
       Optional<Boolean> control)
       throws Exception {
     Expectation model = expectation(golden);
-    assertEquals(writes, model.holds(Promise.WRITES, away, TOPICS, placed), "writes");
-    assertEquals(reads, model.holds(Promise.READS, away, TOPICS, placed), "reads");
-    assertEquals(control, model.holds(Promise.CONTROL, away, TOPICS, placed), "control");
+    assertEquals(writes, model.predictHolds(Promise.WRITES, away, TOPICS, placed), "writes");
+    assertEquals(reads, model.predictHolds(Promise.READS, away, TOPICS, placed), "reads");
+    assertEquals(control, model.predictHolds(Promise.CONTROL, away, TOPICS, placed), "control");
   }
 
   @Test
@@ -50,14 +50,14 @@ class ExpectationTest {
     assertExpects(
         "smallest",
         List.of("kafka-1"),
-        placed("kafka-1", "kafka-0", "kafka-2"),
+        replicaPlacement("kafka-1", "kafka-0", "kafka-2"),
         Optional.of(true),
         Optional.of(true),
         Optional.of(true));
     assertExpects(
         "smallest",
         List.of("kafka-0", "kafka-1"),
-        placed("kafka-1", "kafka-0", "kafka-2"),
+        replicaPlacement("kafka-1", "kafka-0", "kafka-2"),
         Optional.of(false),
         Optional.of(false),
         Optional.of(false));
@@ -68,7 +68,7 @@ class ExpectationTest {
     assertExpects(
         "smallest",
         List.of("kafka-0", "kafka-1"),
-        placed("kafka-2", "kafka-0", "kafka-1"),
+        replicaPlacement("kafka-2", "kafka-0", "kafka-1"),
         Optional.of(false),
         Optional.of(true),
         Optional.of(false));
@@ -78,7 +78,7 @@ class ExpectationTest {
   void writesStopWithoutQuorumOnlyWhenBrokerFails() throws Exception {
     List<String> controllers = List.of("orders-controllers-0", "orders-controllers-1");
     Map<String, Replicas> placed =
-        placed("orders-brokers-0", "orders-brokers-1", "orders-brokers-2");
+        replicaPlacement("orders-brokers-0", "orders-brokers-1", "orders-brokers-2");
     assertExpects(
         "dedicated", controllers, placed, Optional.empty(), Optional.of(true), Optional.of(false));
     assertExpects(
@@ -144,10 +144,10 @@ class ExpectationTest {
 
   @Test
   void predictsNothingWithoutProof() throws Exception {
-    ManifestModel bundle = LocalBundles.golden("smallest");
+    ManifestModel bundle = LocalBundles.loadGolden("smallest");
     Expectation none = new Expectation(Optional.empty(), bundle.clusters().get(0));
     assertEquals(
-        Optional.empty(), none.holds(Promise.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
+        Optional.empty(), none.predictHolds(Promise.WRITES, List.of("kafka-0"), TOPICS, Map.of()));
     assertEquals(Optional.empty(), none.holdsDuringRollingUpdate(Promise.WRITES, 3));
   }
 
@@ -157,15 +157,17 @@ class ExpectationTest {
         Promise.WRITES,
         Domain.NODE,
         1,
-        LocalBundles.golden("smallest").clusters().get(0).workloads().get(0).replicasPlace());
+        LocalBundles.loadGolden("smallest").clusters().get(0).workloads().get(0).replicasPlace());
     Guarantees guarantees = new Guarantees(List.of(guarantee));
     Expectation model = expectation("smallest");
     assertEquals(
         Optional.of("writes: 1 node failure"),
-        guarantees.covering(Promise.WRITES, List.of("kafka-2"), model));
+        guarantees.findCoveringGuarantee(Promise.WRITES, List.of("kafka-2"), model));
     assertEquals(
         Optional.empty(),
-        guarantees.covering(Promise.WRITES, List.of("kafka-1", "kafka-2"), model));
-    assertEquals(Optional.empty(), guarantees.covering(Promise.READS, List.of("kafka-2"), model));
+        guarantees.findCoveringGuarantee(Promise.WRITES, List.of("kafka-1", "kafka-2"), model));
+    assertEquals(
+        Optional.empty(),
+        guarantees.findCoveringGuarantee(Promise.READS, List.of("kafka-2"), model));
   }
 }

@@ -20,11 +20,11 @@ class FailureSetsTest {
   private Expectation model;
 
   private void start(String golden) throws Exception {
-    ManifestModel bundle = LocalBundles.golden(golden);
+    ManifestModel bundle = LocalBundles.loadGolden(golden);
     fake = new FakeCluster(bundle.clusters().get(0), 2_000_000);
     model =
         new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
-    fake.answer("control", each -> List.of(List.of("0", "1")));
+    fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     fake.context.topics().put("drill", new RehearsalContext.Topic(1, 3, 2));
@@ -34,7 +34,7 @@ class FailureSetsTest {
   @BeforeEach
   void createThreeNodeCluster() throws Exception {
     start("smallest");
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
   }
 
   private StepActions failures(Step step, List<List<String>> sets, List<String> next) {
@@ -55,7 +55,7 @@ class FailureSetsTest {
   @Test
   void addsBrokerToDedicatedControllersToStopWrites() throws Exception {
     start("dedicated");
-    fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
+    fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
     List<List<String>> sets = sets(true);
     assertEquals(List.of("orders-controllers-0", "orders-controllers-1"), sets.get(0));
     assertTrue(
@@ -66,11 +66,11 @@ class FailureSetsTest {
   @Test
   void killsLeaderFirstAndLeavesLastPodDown() throws Exception {
     fake.recorder.recordQuorumLeader(2, 0);
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     List<String> next = sets(true).get(0);
     StepActions.Result result =
-        failures(Step.KILL, FailureSets.singles(fake.context, next), next).run();
+        failures(Step.KILL, FailureSets.singlePodSets(fake.context, next), next).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-2", "kafka-0", "kafka-1"),
@@ -80,7 +80,7 @@ class FailureSetsTest {
             .toList());
     assertEquals(
         List.of("kafka-1"),
-        fake.context.supervisor().stopped().stream().map(PodHandle::name).toList());
+        fake.context.supervisor().stoppedPods().stream().map(PodHandle::name).toList());
     assertEquals(9, fake.context.predictions().size());
     assertTrue(fake.context.predictions().stream()
         .allMatch(claim -> claim.observed().equals(Optional.of(true))));
@@ -91,10 +91,11 @@ class FailureSetsTest {
     fake.context.supervisor().kill(List.of(fake.pod("kafka-1")));
     fake.events.clear();
     fake.simulateTraffic("drill-0");
-    fake.recorder.partition("drill-0", 0, "2,0,1", "2,0", 0);
-    fake.in(30_000, () -> fake.recorder.partition("drill-0", 0, "2,0,1", "2,0,1", 30_000));
-    fake.answer("control", each -> null);
-    fake.context.tick();
+    fake.recorder.recordPartitionState("drill-0", 0, "2,0,1", "2,0", 0);
+    fake.scheduleAfter(
+        30_000, () -> fake.recorder.recordPartitionState("drill-0", 0, "2,0,1", "2,0,1", 30_000));
+    fake.stubResponse("control", each -> null);
+    fake.context.sleepAndSupervise();
     StepActions.Result result = failures(Step.LIMITS, sets(true), List.of()).run();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals("kafka-0 is killed", fake.events.get(0).substring(0, 17));
@@ -111,13 +112,13 @@ class FailureSetsTest {
   @Test
   void killsControllersBeforeBroker() throws Exception {
     start("dedicated");
-    fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
-    fake.every(100, () -> {
+    fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
+    fake.scheduleEvery(100, () -> {
       if (fake.context.supervisor().areReady(List.of(fake.pod("orders-brokers-0")))) {
         fake.simulateTraffic("drill-0");
       }
     });
-    fake.answer("control", each -> null);
+    fake.stubResponse("control", each -> null);
     failures(Step.LIMITS, sets(true), List.of()).run();
     List<String> killed = fake.events.stream()
         .filter(each -> each.contains("killed"))
@@ -131,7 +132,7 @@ class FailureSetsTest {
   @Test
   void reportsDisagreementAsPluginBug() throws Exception {
     fake.simulateTraffic("drill-0");
-    fake.context.tick();
+    fake.context.sleepAndSupervise();
     List<String> details =
         failures(Step.KILL, List.of(List.of("kafka-0")), List.of()).run().details();
     assertTrue(

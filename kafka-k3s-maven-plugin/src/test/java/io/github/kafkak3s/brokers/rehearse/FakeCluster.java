@@ -79,15 +79,15 @@ final class FakeCluster {
   }
 
   /** Schedules a task to run after a delay. */
-  void in(long ms, Runnable task) {
+  void scheduleAfter(long ms, Runnable task) {
     agenda.computeIfAbsent(now + ms, each -> new ArrayList<>()).add(task);
   }
 
   /** Schedules a task to run periodically. */
-  void every(long ms, Runnable task) {
-    in(ms, () -> {
+  void scheduleEvery(long ms, Runnable task) {
+    scheduleAfter(ms, () -> {
       task.run();
-      every(ms, task);
+      scheduleEvery(ms, task);
     });
   }
 
@@ -95,14 +95,14 @@ final class FakeCluster {
    * Stubs the response to a client request. Return null to leave the request pending, or throw
    * {@code IllegalStateException} to fail it.
    */
-  void answer(String verb, Function<List<String>, List<List<String>>> answer) {
+  void stubResponse(String verb, Function<List<String>, List<List<String>>> answer) {
     answers.put(verb, answer);
   }
 
   private CompletableFuture<List<List<String>>> ask(
       long timeout, String verb, List<String> arguments) {
     CompletableFuture<List<List<String>>> answer = new CompletableFuture<>();
-    in(100, () -> {
+    scheduleAfter(100, () -> {
       try {
         List<List<String>> rows = answers.getOrDefault(verb, each -> null).apply(arguments);
         if (rows != null) {
@@ -169,7 +169,7 @@ final class FakeCluster {
         exit = Optional.empty();
         if (boots) {
           synchronized (agenda) {
-            in(boot, () -> state = current == start ? State.READY : state);
+            scheduleAfter(boot, () -> state = current == start ? State.READY : state);
           }
         }
       }
@@ -196,7 +196,7 @@ final class FakeCluster {
     @Override
     public void terminate() {
       events.add(name() + " is asked to end at " + now);
-      in(END, () -> crash(143));
+      scheduleAfter(END, () -> crash(143));
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   private List<List<String>> ask(String verb, String... arguments) {
-    return client.ask(TIMEOUT, verb, List.of(arguments)).join();
+    return client.sendRequest(TIMEOUT, verb, List.of(arguments)).join();
   }
 
   /** Waits until every partition has acknowledged a record sent after this call. */
@@ -57,7 +57,8 @@ public final class LiveTraffic implements AutoCloseable {
    */
   public boolean writesWithin(long millis) throws InterruptedException {
     long now = clock.now();
-    while (ledger.partitions() == 0 || !ledger.unwritten(now).isEmpty()) {
+    while (ledger.partitionCount() == 0
+        || !ledger.partitionsNotWrittenSince(now).isEmpty()) {
       if (clock.now() > now + millis) {
         return false;
       }
@@ -82,12 +83,12 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   /** Returns the longest acknowledgement gap on any partition since the previous call, in ms. */
-  public long nextPause() {
-    return ledger.nextGap(clock.now()).length();
+  public long takeLongestGapMillis() {
+    return ledger.takeLongestGap(clock.now()).length();
   }
 
   /** Stops the producer, reads all records and returns the statistics. */
-  public Traffic end() {
+  public Traffic stopAndVerify() {
     try {
       ask("stop");
       for (List<String> row : ask("verify")) {

@@ -22,7 +22,7 @@ class LostDisksTest {
   private Expectation model;
 
   private LostDisks start(String golden, int... durability) throws Exception {
-    bundle = LocalBundles.golden(golden);
+    bundle = LocalBundles.loadGolden(golden);
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     model =
         new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
@@ -50,7 +50,7 @@ class LostDisksTest {
     return said;
   }
 
-  private List<String> emptied() {
+  private List<String> podsWithEmptiedDisks() {
     return fake.events.stream()
         .filter(each -> each.contains("has empty disks"))
         .map(each -> each.substring(0, each.indexOf(' ')))
@@ -60,16 +60,16 @@ class LostDisksTest {
   @Test
   void emptiesOneCombinedNodeOnlyOnce() throws Exception {
     LostDisks disks = start("smallest", 1);
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
-    assertEquals(List.of(List.of("kafka-2")), disks.sets());
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
+    assertEquals(List.of(List.of("kafka-2")), disks.plannedPodSets());
     assertEquals(
         List.of("the guarantee durability: 1 node failure: no disk was lost in the steps that ran"),
-        disks.untested());
+        disks.untestedGuarantees());
     killAndRestart(disks, "kafka-1");
     killAndRestart(disks, "kafka-2");
     killAndRestart(disks, "kafka-0", "kafka-2");
-    assertEquals(List.of("kafka-2"), emptied());
-    assertEquals(List.of(), disks.untested());
+    assertEquals(List.of("kafka-2"), podsWithEmptiedDisks());
+    assertEquals(List.of(), disks.untestedGuarantees());
     List<Prediction> claims = disks.predictions(true, "9 of 9", false);
     assertEquals("kafka-2 loses its disk", claims.get(0).event());
     assertEquals(Optional.of("durability: 1 node failure"), claims.get(0).guarantee());
@@ -88,36 +88,37 @@ class LostDisksTest {
   @Test
   void emptiesAllButOneReplicaAndOneVoter() throws Exception {
     LostDisks disks = start("dedicated");
-    fake.recorder.partition("drill-0", 101, "101,100,102", "101,100,102", 0);
+    fake.recorder.recordPartitionState("drill-0", 101, "101,100,102", "101,100,102", 0);
     fake.recorder.recordQuorumLeader(fake.pod("orders-controllers-1").id(), 0);
     assertEquals(
         List.of(List.of("orders-brokers-1", "orders-brokers-0"), List.of("orders-controllers-1")),
-        disks.sets());
+        disks.plannedPodSets());
     killAndRestart(disks, "orders-brokers-1");
-    assertEquals(List.of(), emptied());
+    assertEquals(List.of(), podsWithEmptiedDisks());
     killAndRestart(disks, "orders-brokers-2", "orders-controllers-1");
     killAndRestart(disks, "orders-controllers-0", "orders-controllers-2");
     killAndRestart(disks, "orders-brokers-0", "orders-brokers-1", "orders-controllers-1");
     killAndRestart(disks, "orders-brokers-0", "orders-brokers-1");
     assertEquals(
-        List.of("orders-controllers-1", "orders-brokers-1", "orders-brokers-0"), emptied());
+        List.of("orders-controllers-1", "orders-brokers-1", "orders-brokers-0"),
+        podsWithEmptiedDisks());
   }
 
   @Test
   void keepsDisksWithoutVerifyStep() throws Exception {
     start("smallest", 1);
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     LostDisks disks = new LostDisks(fake.context, model, guarantees(1), false);
     killAndRestart(disks, "kafka-2");
-    assertEquals(List.of(), emptied());
-    assertEquals(List.of(), disks.sets());
+    assertEquals(List.of(), podsWithEmptiedDisks());
+    assertEquals(List.of(), disks.plannedPodSets());
     assertEquals(List.of(), disks.predictions(true, "9 of 9", false));
   }
 
   @Test
   void allowsReformatWhenPodRefusesEmptyDisk() throws Exception {
     LostDisks disks = start("smallest");
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     fake.pod("kafka-2").refusal = Optional.of("the cluster has already formed");
     assertEquals(List.of(), killAndRestart(disks, "kafka-2"));
     assertTrue(fake.context.supervisor().areReady(fake.context.pods()));
@@ -130,7 +131,7 @@ class LostDisksTest {
   @Test
   void reportsPodThatStillRefusesToFormat() throws Exception {
     LostDisks disks = start("smallest");
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     fake.pod("kafka-2").refusal = Optional.of("no space left");
     fake.pod("kafka-2").keepsRefusingFormat = true;
     fake.context.supervisor().kill(List.of(fake.pod("kafka-2")));
@@ -142,12 +143,12 @@ class LostDisksTest {
   @Test
   void aMajorityOfVotersIsNeverEmptied() throws Exception {
     LostDisks disks = start("smallest", 2);
-    fake.recorder.partition("drill-0", 2, "2,0,1", "2,0,1", 0);
+    fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     killAndRestart(disks, "kafka-2");
     assertEquals(
         List.of(
             "the guarantee durability: 2 node failures: with so many disks lost, the controllers"
                 + " could not form their quorum again"),
-        disks.untested());
+        disks.untestedGuarantees());
   }
 }

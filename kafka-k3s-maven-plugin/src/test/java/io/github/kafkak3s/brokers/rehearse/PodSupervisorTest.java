@@ -15,12 +15,12 @@ class PodSupervisorTest {
 
   @BeforeEach
   void start() throws Exception {
-    fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), 3_600_000);
+    fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), 3_600_000);
     pod = fake.pod("kafka-0");
     fake.context.supervisor().start(List.of(pod));
   }
 
-  private void pass(long ms) throws Exception {
+  private void advanceClock(long ms) throws Exception {
     fake.context.await(ms, () -> false);
   }
 
@@ -31,9 +31,9 @@ class PodSupervisorTest {
   @Test
   void restartsPreviouslyReadyPodImmediately() throws Exception {
     for (long at : List.of(5_000, 10_000, 15_000)) {
-      fake.in(at, () -> pod.crash(137));
+      fake.scheduleAfter(at, () -> pod.crash(137));
     }
-    pass(19_000);
+    advanceClock(19_000);
     assertEquals(
         List.of(
             "kafka-0 starts at 0",
@@ -48,7 +48,7 @@ class PodSupervisorTest {
   void restartsNeverReadyPodWithBackoff() throws Exception {
     pod.refusal = Optional.of("the disk is empty");
     pod.crash(1);
-    pass(700_000);
+    advanceClock(700_000);
     assertEquals(
         List.of(0, 10_000, 30_000, 70_000, 150_000, 310_000, 610_000),
         starts().stream()
@@ -61,10 +61,10 @@ class PodSupervisorTest {
 
   @Test
   void doesNotRestartStoppedPod() throws Exception {
-    pass(5_000);
+    advanceClock(5_000);
     fake.context.supervisor().terminate(pod);
-    pass(60_000);
+    advanceClock(60_000);
     assertEquals(List.of("kafka-0 starts at 0"), starts());
-    assertEquals(fake.context.pods(), fake.context.supervisor().stopped());
+    assertEquals(fake.context.pods(), fake.context.supervisor().stoppedPods());
   }
 }

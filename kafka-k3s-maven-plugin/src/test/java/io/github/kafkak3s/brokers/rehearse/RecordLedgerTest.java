@@ -19,8 +19,8 @@ class RecordLedgerTest {
     ledger.acknowledged("a-0", 1, 1_000, 4_000);
     // This record's gap starts at the previous acknowledgement, not at its send time.
     ledger.acknowledged("a-0", 2, 1_500, 4_001);
-    assertEquals(new RecordLedger.Gap("a-0", 1_000, 4_000), ledger.nextGap(9_000));
-    assertEquals(0, ledger.nextGap(9_000).length());
+    assertEquals(new RecordLedger.Gap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
+    assertEquals(0, ledger.takeLongestGap(9_000).length());
     assertEquals(3_000, ledger.traffic(9_000).longestGap());
     assertEquals(1_000, ledger.traffic(9_000).longestGapAt());
   }
@@ -30,7 +30,7 @@ class RecordLedgerTest {
     ledger.sent("a-0", 0, 100);
     ledger.sent("a-1", 0, 50);
     ledger.failed("a-1", 0, 120, "TimeoutException");
-    assertEquals(new RecordLedger.Gap("a-0", 100, 7_000), ledger.nextGap(7_000));
+    assertEquals(new RecordLedger.Gap("a-0", 100, 7_000), ledger.takeLongestGap(7_000));
     assertEquals(1, ledger.traffic(7_000).failed());
   }
 
@@ -38,15 +38,15 @@ class RecordLedgerTest {
   void ignoresWritesAndReadsStartedBeforeGivenTime() {
     ledger.sent("a-0", 0, 90);
     ledger.acknowledged("a-0", 0, 90, 200);
-    assertEquals(List.of("a-0"), ledger.unwritten(100));
+    assertEquals(List.of("a-0"), ledger.partitionsNotWrittenSince(100));
     ledger.sent("a-0", 1, 100);
     ledger.acknowledged("a-0", 1, 100, 210);
-    assertEquals(List.of(), ledger.unwritten(100));
-    assertEquals(List.of("a-0"), ledger.unread(100));
+    assertEquals(List.of(), ledger.partitionsNotWrittenSince(100));
+    assertEquals(List.of("a-0"), ledger.partitionsNotReadSince(100));
     ledger.found("a-0", 99);
-    assertEquals(List.of("a-0"), ledger.unread(100));
+    assertEquals(List.of("a-0"), ledger.partitionsNotReadSince(100));
     ledger.found("a-0", 101);
-    assertEquals(List.of(), ledger.unread(100));
+    assertEquals(List.of(), ledger.partitionsNotReadSince(100));
   }
 
   @Test
@@ -61,13 +61,13 @@ class RecordLedgerTest {
     }
     ledger.read("a-0", 4);
     // Records only count as lost after the partition has been verified.
-    assertEquals(Map.of(), ledger.lost());
+    assertEquals(Map.of(), ledger.lostRecordsByPartition());
     ledger.verified("a-0", "0-1,3-3,5-5");
     ledger.verified("a-1", "");
-    assertEquals(Map.of("a-0", 2, "a-1", 5), ledger.lost());
+    assertEquals(Map.of("a-0", 2, "a-1", 5), ledger.lostRecordsByPartition());
     assertEquals(new Rehearsal.Traffic(12, 10, 0, 5, 7, 995, 5), ledger.traffic(1_000));
     ledger.verified("a-1", "0-5");
-    assertEquals(Map.of("a-0", 2), ledger.lost());
+    assertEquals(Map.of("a-0", 2), ledger.lostRecordsByPartition());
   }
 
   @Test

@@ -47,7 +47,7 @@ class RehearsalConsequences {
   private static ManifestModel editedBundle(String name, String release, String... edits)
       throws Exception {
     SortedMap<String, String> texts =
-        new TreeMap<>(CaseFiles.texts(LabBundles.bundle(name, release)));
+        new TreeMap<>(CaseFiles.readFiles(LabBundles.bundle(name, release)));
     for (int i = 0; i < edits.length; i += 2) {
       String from = edits[i];
       String to = edits[i + 1];
@@ -62,7 +62,8 @@ class RehearsalConsequences {
   /**
    * Returns a case's bundle with {@code bootstrap=false}, as it is after the cluster has formed.
    */
-  private static ManifestModel guarded(String name, String release) throws Exception {
+  private static ManifestModel bundleWithBootstrapDisabled(String name, String release)
+      throws Exception {
     return editedBundle(name, release, "    bootstrap=true", "    bootstrap=false");
   }
 
@@ -83,19 +84,19 @@ class RehearsalConsequences {
   }
 
   private static void assertHolds(Rehearsal rehearsal) {
-    assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> shown(rehearsal));
+    assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(
         List.of(),
         rehearsal.steps().stream()
             .filter(step -> step.outcome() != Outcome.PASSED)
             .toList(),
-        () -> shown(rehearsal));
+        () -> describe(rehearsal));
     assertTrue(rehearsal.claims().stream().noneMatch(Prediction::isDisagreement));
     assertTrue(rehearsal.traffic().acknowledged() > 0);
     assertEquals(0, rehearsal.traffic().lost());
   }
 
-  private static String shown(Rehearsal rehearsal) {
+  private static String describe(Rehearsal rehearsal) {
     StringBuilder text = new StringBuilder();
     rehearsal.steps().forEach(step -> text.append('\n').append(step));
     rehearsal.claims().forEach(claim -> text.append('\n').append(claim));
@@ -111,10 +112,10 @@ class RehearsalConsequences {
 
   private static void assertFails(Rehearsal rehearsal, Step step, String words) {
     StepResult result = step(rehearsal, step);
-    assertEquals(Outcome.FAILED, result.outcome(), () -> shown(rehearsal));
+    assertEquals(Outcome.FAILED, result.outcome(), () -> describe(rehearsal));
     assertTrue(
         result.details().stream().anyMatch(line -> line.contains(words)),
-        () -> words + shown(rehearsal));
+        () -> words + describe(rehearsal));
     assertEquals(Verdict.BROKEN, rehearsal.verdict());
   }
 
@@ -128,7 +129,7 @@ class RehearsalConsequences {
         claims.stream()
             .allMatch(claim -> claim.observed().equals(Optional.of(false))
                 && claim.model().equals(Optional.of(false))),
-        () -> shown(rehearsal));
+        () -> describe(rehearsal));
   }
 
   @Reproduces({})
@@ -157,12 +158,12 @@ class RehearsalConsequences {
       from = "4.3")
   void voterWithEmptyDiskRecoversAutomatically(String release) throws Exception {
     Rehearsal rehearsal = rehearse(
-        guarded("three-combined", release),
+        bundleWithBootstrapDisabled("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.KILL, Step.VERIFY));
     assertHolds(rehearsal);
     Prediction claim = lostDisks(rehearsal, 1).findFirst().orElseThrow();
-    assertEquals(Optional.of(true), claim.observed(), () -> shown(rehearsal));
+    assertEquals(Optional.of(true), claim.observed(), () -> describe(rehearsal));
     assertFalse(claim.figure().contains("reformat"), claim::figure);
   }
 
@@ -171,10 +172,10 @@ class RehearsalConsequences {
       from = "4.3")
   void recordsSurviveUntilLastReplicaIsLost(String release) throws Exception {
     Rehearsal rehearsal = rehearse(
-        guarded("dedicated-3-3", release),
+        bundleWithBootstrapDisabled("dedicated-3-3", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.LIMITS, Step.VERIFY, Step.DISKS));
-    assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> shown(rehearsal));
+    assertEquals(Verdict.HOLDS, rehearsal.verdict(), () -> describe(rehearsal));
     assertEquals(
         List.of(Optional.of(true)),
         lostDisks(rehearsal, 2).map(Prediction::observed).toList());
@@ -192,7 +193,7 @@ class RehearsalConsequences {
       from = "4.3")
   void passesWithScaledUpCluster(String release) throws Exception {
     Path copy = Path.of("target", "lab-bundles", "grown-" + release).toAbsolutePath();
-    CaseFiles.replace(copy, CaseFiles.texts(GoldenBundles.scaledUp()));
+    CaseFiles.replace(copy, CaseFiles.readFiles(GoldenBundles.compileScaledUpCluster()));
     assertHolds(rehearse(
         LocalBundles.loadModel(copy),
         release,
@@ -232,7 +233,7 @@ class RehearsalConsequences {
                 && claim.event().contains("orders-controllers-")
                 && claim.model().equals(Optional.of(false))
                 && claim.observed().equals(Optional.of(false))),
-        () -> shown(rehearsal));
+        () -> describe(rehearsal));
     // Each zone's brokers are a separate workload, and all workloads update in parallel.
     assertStops(rehearsal, Promise.WRITES, "an update of all workloads at once");
   }
@@ -293,7 +294,7 @@ class RehearsalConsequences {
   @Reproduces(value = "KK3506", from = "4.1")
   void minIsrSetOnlyOnBrokersIsIgnored(String release) throws Exception {
     SortedMap<String, String> texts =
-        new TreeMap<>(CaseFiles.texts(LabBundles.bundle("dedicated-3-3", release)));
+        new TreeMap<>(CaseFiles.readFiles(LabBundles.bundle("dedicated-3-3", release)));
     texts.computeIfPresent(
         "orders-controllers-configmap.yaml",
         (file, text) -> text.replace("    min.insync.replicas=2\n", ""));
@@ -371,7 +372,7 @@ class RehearsalConsequences {
         editedBundle("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
-    assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> shown(rehearsal));
+    assertEquals(Verdict.BROKEN, rehearsal.verdict(), () -> describe(rehearsal));
     assertStops(rehearsal, Promise.DURABILITY, "come back first, with empty disks");
     assertTrue(rehearsal.traffic().lost() > 0);
   }
@@ -379,16 +380,16 @@ class RehearsalConsequences {
   @Reproduces(value = "KK2116", from = "4.3")
   void formatGuardPreventsDataLoss(String release) throws Exception {
     Rehearsal rehearsal = rehearse(
-        guarded("three-combined", release),
+        bundleWithBootstrapDisabled("three-combined", release),
         release,
         EnumSet.of(Step.FORM, Step.TOPICS, Step.DISKS));
     StepResult disks = step(rehearsal, Step.DISKS);
-    assertEquals(Outcome.PASSED, disks.outcome(), () -> shown(rehearsal));
+    assertEquals(Outcome.PASSED, disks.outcome(), () -> describe(rehearsal));
     assertTrue(
         disks.details().stream()
             .anyMatch(line -> line.contains("kafka-0 does not start")
                 && line.contains("kafka-0 has an empty disk")),
-        () -> shown(rehearsal));
+        () -> describe(rehearsal));
     assertEquals(0, rehearsal.traffic().lost());
   }
 
@@ -396,7 +397,7 @@ class RehearsalConsequences {
   @ValueSource(strings = {"environment", "file", "script"})
   void passesWithHandWrittenBundles(String name) throws Exception {
     Rehearsal rehearsal = rehearse(
-        LocalBundles.handWritten(name), HAND_WRITTEN_RELEASE, RehearsalSettings.DEFAULT_STEPS);
+        LocalBundles.loadHandWritten(name), HAND_WRITTEN_RELEASE, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
     assertEquals(
         List.of(Optional.of(true)),
@@ -454,6 +455,6 @@ class RehearsalConsequences {
       throws Exception {
     Path copy = Path.of("target", "lab-bundles", "foreign-" + name).toAbsolutePath();
     CaseFiles.replace(copy, new TreeMap<>());
-    return LocalBundles.handWritten(name, copy, from, to);
+    return LocalBundles.loadHandWritten(name, copy, from, to);
   }
 }

@@ -20,7 +20,7 @@ class RehearsalStepsTest {
   private FakeCluster fake;
 
   private Rehearsal rehearse(long limit, Step... steps) throws Exception {
-    ManifestModel bundle = LocalBundles.golden("smallest");
+    ManifestModel bundle = LocalBundles.loadGolden("smallest");
     RehearsalSettings settings =
         new RehearsalSettings(EnumSet.of(steps[0], steps), Duration.ofMillis(limit));
     RehearsalRun drill = new RehearsalRun(
@@ -30,33 +30,34 @@ class RehearsalStepsTest {
         settings,
         Optional::empty);
     drill.run();
-    return drill.rehearsal(List.of(), List.of("the listener EXTERNAL"));
+    return drill.buildResult(List.of(), List.of("the listener EXTERNAL"));
   }
 
   private void start(long limit) throws Exception {
-    fake = new FakeCluster(LocalBundles.golden("smallest").clusters().get(0), limit);
-    fake.answer(
+    fake = new FakeCluster(LocalBundles.loadGolden("smallest").clusters().get(0), limit);
+    fake.stubResponse(
         "quorum",
         each -> List.of(List.of("1"), List.of("0", "9"), List.of("1", "9"), List.of("2", "9")));
-    fake.answer(
+    fake.stubResponse(
         "cluster",
         each -> List.of(
             List.of("0", "a", "9092", ""),
             List.of("1", "b", "9092", ""),
             List.of("2", "c", "9092", "")));
-    fake.answer("create", arguments -> List.of(List.of(arguments.get(1), "3", "2", "DEFAULT")));
-    fake.answer("group", each -> List.of(List.of("0")));
-    fake.answer("transaction", each -> List.of(List.of("committed")));
-    fake.answer("traffic", each -> {
+    fake.stubResponse(
+        "create", arguments -> List.of(List.of(arguments.get(1), "3", "2", "DEFAULT")));
+    fake.stubResponse("group", each -> List.of(List.of("0")));
+    fake.stubResponse("transaction", each -> List.of(List.of("committed")));
+    fake.stubResponse("traffic", each -> {
       for (int i = 0; i < 3; i++) {
         String partition = "drill-" + i;
-        fake.recorder.partition(partition, i, "0,1,2", "0,1,2", fake.now());
-        fake.every(100, () -> fake.simulateTraffic(partition));
+        fake.recorder.recordPartitionState(partition, i, "0,1,2", "0,1,2", fake.now());
+        fake.scheduleEvery(100, () -> fake.simulateTraffic(partition));
       }
       return List.of();
     });
-    fake.answer("control", each -> List.of(List.of("0", "1")));
-    fake.answer("stop", each -> List.of(List.of("0")));
+    fake.stubResponse("control", each -> List.of(List.of("0", "1")));
+    fake.stubResponse("stop", each -> List.of(List.of("0")));
   }
 
   private static List<Outcome> outcomes(Rehearsal rehearsal) {
@@ -66,7 +67,7 @@ class RehearsalStepsTest {
   @Test
   void failsWhenAcknowledgedRecordsAreMissing() throws Exception {
     start(500_000);
-    fake.answer(
+    fake.stubResponse(
         "verify",
         each -> List.of(
             List.of("drill-0", "0-2000000", ""),
@@ -93,7 +94,7 @@ class RehearsalStepsTest {
   @Test
   void skipsRemainingStepsWhenClusterDoesNotForm() throws Exception {
     start(500_000);
-    fake.answer("quorum", each -> List.of(List.of("-1")));
+    fake.stubResponse("quorum", each -> List.of(List.of("-1")));
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.VERIFY);
     assertEquals(
         List.of(Outcome.FAILED, Outcome.SKIPPED, Outcome.SKIPPED, Outcome.SKIPPED),
@@ -157,7 +158,7 @@ class RehearsalStepsTest {
   @Test
   void skipsFurtherKillsWhenPodDoesNotRecover() throws Exception {
     start(500_000);
-    fake.in(5_000, () -> fake.pod("kafka-0").boots = false);
+    fake.scheduleAfter(5_000, () -> fake.pod("kafka-0").boots = false);
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.KILL, Step.LIMITS);
     assertEquals(
         List.of(Outcome.PASSED, Outcome.PASSED, Outcome.FAILED, Outcome.SKIPPED),
@@ -169,7 +170,8 @@ class RehearsalStepsTest {
   @Test
   void failsStepWhenConsumerCrashes() throws Exception {
     start(500_000);
-    fake.in(4_000, () -> fake.recorder.problem("the drill-reader has ended: NotAuthorized"));
+    fake.scheduleAfter(
+        4_000, () -> fake.recorder.recordClientError("the drill-reader has ended: NotAuthorized"));
     Rehearsal rehearsal = rehearse(500_000, Step.TOPICS, Step.ROLL);
     assertTrue(rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.FAILED)

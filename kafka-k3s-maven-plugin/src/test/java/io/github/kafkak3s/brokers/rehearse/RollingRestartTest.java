@@ -24,14 +24,14 @@ class RollingRestartTest {
   private LostDisks disks;
 
   private void start(String golden) throws Exception {
-    start(LocalBundles.golden(golden));
+    start(LocalBundles.loadGolden(golden));
   }
 
   private void start(ManifestModel bundle) throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     model =
         new Expectation(Optional.of(Proof.of(bundle).get(0)), bundle.clusters().get(0));
-    fake.answer("control", each -> List.of(List.of("0", "1")));
+    fake.stubResponse("control", each -> List.of(List.of("0", "1")));
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     fake.events.clear();
@@ -42,7 +42,7 @@ class RollingRestartTest {
     return new RollingRestart(fake.context, model, disks).run();
   }
 
-  private List<Prediction> claims(Promise promise) {
+  private List<Prediction> predictionsFor(Promise promise) {
     return fake.context.predictions().stream()
         .filter(each -> each.promise() == promise)
         .toList();
@@ -51,14 +51,14 @@ class RollingRestartTest {
   @Test
   void replacesPodsOneByOneFromHighestOrdinal() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
     fake.simulateTraffic("drill-0", "drill-1");
     StepActions.Result result = roll();
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(
         List.of("kafka-2", "kafka-2", "kafka-1", "kafka-1", "kafka-0", "kafka-0"),
         fake.events.stream().map(each -> each.substring(0, 7)).toList());
-    Prediction writes = claims(Promise.WRITES).get(0);
+    Prediction writes = predictionsFor(Promise.WRITES).get(0);
     assertEquals(Optional.of(true), writes.observed());
     assertEquals(Optional.of(true), writes.model());
     assertEquals(Optional.of(Guarantees.ROLL), writes.guarantee());
@@ -67,7 +67,7 @@ class RollingRestartTest {
         fake.context.replacements().stream().map(each -> each.what()).toList());
   }
 
-  private long at(String event) {
+  private long timeOfEvent(String event) {
     return fake.events.stream()
         .filter(each -> each.startsWith(event))
         .mapToLong(each -> Long.parseLong(each.substring(each.lastIndexOf(' ') + 1)))
@@ -78,21 +78,26 @@ class RollingRestartTest {
   @Test
   void waitsForLaggingVoterBeforeNextPod() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     long late = 9_000;
-    fake.every(100, () -> fake.follows = fake.now() >= at("kafka-2 is asked") + late);
+    fake.scheduleEvery(
+        100, () -> fake.follows = fake.now() >= timeOfEvent("kafka-2 is asked") + late);
     fake.events.add("kafka-2 is asked to end at " + fake.now());
     assertTrue(roll().hasPassed());
-    assertTrue(at("kafka-1 is asked") >= at("kafka-2 is asked") + late, fake.events::toString);
+    assertTrue(
+        timeOfEvent("kafka-1 is asked") >= timeOfEvent("kafka-2 is asked") + late,
+        fake.events::toString);
     // Once all voters have caught up, each pod waits only for the previous pod's restart.
-    assertTrue(at("kafka-0 is asked") < at("kafka-1 is asked") + 6_000, fake.events::toString);
+    assertTrue(
+        timeOfEvent("kafka-0 is asked") < timeOfEvent("kafka-1 is asked") + 6_000,
+        fake.events::toString);
   }
 
   @Test
   void updatesWorkloadsInParallel() throws Exception {
     start("dedicated");
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertEquals(12, fake.events.size());
@@ -105,7 +110,7 @@ class RollingRestartTest {
   @Test
   void passesWithHintWhenConcurrentUpdatesStopWrites() throws Exception {
     start("zones-and-disks");
-    fake.every(110, () -> {
+    fake.scheduleEvery(110, () -> {
       if (fake.pods.stream().allMatch(pod -> pod.state() == State.READY)) {
         fake.simulateTraffic("drill-0");
       }
@@ -114,7 +119,7 @@ class RollingRestartTest {
     StepActions.Result result = roll();
     assertTrue(result.hasPassed(), result::toString);
     assertTrue(result.details().get(0).contains("apply changes to one workload after the other"));
-    Prediction writes = claims(Promise.WRITES).get(0);
+    Prediction writes = predictionsFor(Promise.WRITES).get(0);
     assertEquals("an update of all workloads at once", writes.event());
     assertEquals(Optional.of(false), writes.observed());
     assertEquals(Optional.of(false), writes.model());
@@ -125,7 +130,7 @@ class RollingRestartTest {
   void failsImplicitGuaranteeWhenWritesStop() throws Exception {
     start("smallest");
     // The partition's only replica is on kafka-1.
-    fake.every(100, () -> {
+    fake.scheduleEvery(100, () -> {
       if (fake.pod("kafka-1").state() == State.READY) {
         fake.simulateTraffic("drill-0");
       }
@@ -133,7 +138,7 @@ class RollingRestartTest {
     fake.simulateTraffic("drill-0");
     StepActions.Result result = roll();
     assertFalse(result.hasPassed());
-    Prediction writes = claims(Promise.WRITES).get(0);
+    Prediction writes = predictionsFor(Promise.WRITES).get(0);
     assertTrue(writes.isBroken());
     assertTrue(writes.isDisagreement());
     assertTrue(
@@ -144,7 +149,7 @@ class RollingRestartTest {
   @Test
   void toleratesSlowPodStartup() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boot = 120_000;
     StepActions.Result result = roll();
@@ -154,7 +159,7 @@ class RollingRestartTest {
   @Test
   void abortsWhenPodDoesNotBecomeReady() throws Exception {
     start("smallest");
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     fake.pod("kafka-2").boots = false;
     fake.pod("kafka-2").errors = List.of("ERROR no space left");
@@ -167,12 +172,12 @@ class RollingRestartTest {
 
   @Test
   void emptiesEphemeralVolumesOnReplacement() throws Exception {
-    start(LocalBundles.handWritten(
+    start(LocalBundles.loadHandWritten(
         "script",
         directory,
         "          name: events-start-1\n  volumeClaimTemplates:",
         "          name: events-start-1\n      - {name: data, emptyDir: {}}\n  formerTemplates:"));
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertEquals(
@@ -182,13 +187,13 @@ class RollingRestartTest {
             .map(each -> each.substring(0, 8))
             .toList());
     // With three replicas and one pod down at a time, no record is lost.
-    assertEquals(Optional.of(true), disks.expected());
+    assertEquals(Optional.of(true), disks.predictRecordsSurvive());
   }
 
   @Test
   void keepsPersistentVolumesOnReplacement() throws Exception {
-    start(LocalBundles.handWritten("script"));
-    fake.every(100, () -> fake.simulateTraffic("drill-0"));
+    start(LocalBundles.loadHandWritten("script"));
+    fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0"));
     fake.simulateTraffic("drill-0");
     assertTrue(roll().hasPassed());
     assertTrue(fake.events.stream().noneMatch(each -> each.contains("has empty disks")));

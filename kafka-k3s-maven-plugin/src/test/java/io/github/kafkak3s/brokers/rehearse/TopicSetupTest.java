@@ -24,32 +24,32 @@ class TopicSetupTest {
 
   /** Starts a fake cluster that creates topics with the given replica count and minimum ISR. */
   private void start(String golden, String replicas, String minIsr) throws Exception {
-    start(LocalBundles.golden(golden), replicas, minIsr);
+    start(LocalBundles.loadGolden(golden), replicas, minIsr);
   }
 
   private void start(ManifestModel bundle, String replicas, String minIsr) throws Exception {
     fake = new FakeCluster(bundle.clusters().get(0), 500_000);
     fake.context.supervisor().start(fake.context.pods());
-    fake.answer("create", arguments -> {
+    fake.stubResponse("create", arguments -> {
       created.add(arguments);
       return List.of(List.of(arguments.get(1), replicas, minIsr, "DYNAMIC_DEFAULT_BROKER_CONFIG"));
     });
-    fake.answer("traffic", topics -> {
+    fake.stubResponse("traffic", topics -> {
       for (String topic : topics) {
         int partitions = Integer.parseInt(topic.substring(topic.indexOf('=') + 1));
         for (int i = 0; i < partitions; i++) {
           String partition = topic.substring(0, topic.indexOf('=')) + "-" + i;
-          fake.recorder.partition(partition, 0, "0", "0", fake.now());
-          fake.every(100, () -> fake.simulateTraffic(partition));
+          fake.recorder.recordPartitionState(partition, 0, "0", "0", fake.now());
+          fake.scheduleEvery(100, () -> fake.simulateTraffic(partition));
         }
       }
       return List.of();
     });
-    fake.answer("group", each -> List.of(List.of("0")));
-    fake.answer("transaction", each -> List.of(List.of("committed")));
+    fake.stubResponse("group", each -> List.of(List.of("0")));
+    fake.stubResponse("transaction", each -> List.of(List.of("committed")));
   }
 
-  private static List<Boolean> observed(FakeCluster fake) {
+  private static List<Boolean> observedOutcomes(FakeCluster fake) {
     return fake.context.predictions().stream()
         .map(claim -> claim.observed().get())
         .toList();
@@ -62,7 +62,7 @@ class TopicSetupTest {
     assertTrue(result.hasPassed(), result::toString);
     assertEquals(List.of(List.of("drill", "3", "-1")), created);
     assertEquals(new RehearsalContext.Topic(3, 3, 2), fake.context.topics().get("drill"));
-    assertEquals(List.of(true), observed(fake));
+    assertEquals(List.of(true), observedOutcomes(fake));
     assertEquals(
         "1 topic with 3 partitions written to and read, a consumer group and a transaction"
             + " committed",
@@ -89,12 +89,12 @@ class TopicSetupTest {
   @Test
   void createsTopicForEachDistinctReplicationSetting() throws Exception {
     SortedMap<String, String> texts =
-        CaseFiles.texts(CaseFiles.group("bundles").resolve("smallest/deploy"));
+        CaseFiles.readFiles(CaseFiles.groupDirectory("bundles").resolve("smallest/deploy"));
     texts.replaceAll((file, text) ->
         text.replace("offsets.topic.replication.factor=3", "offsets.topic.replication.factor=2"));
     CaseFiles.replace(directory, texts);
     start(LocalBundles.loadModel(directory), "3", "2");
-    fake.answer("create", arguments -> {
+    fake.stubResponse("create", arguments -> {
       created.add(arguments);
       boolean isDefault = arguments.get(2).equals("-1");
       return List.of(List.of("3", isDefault ? "3" : arguments.get(2), "2", "any"));
@@ -106,7 +106,7 @@ class TopicSetupTest {
             List.of("drill", "3", "-1"),
             List.of("drill-consumer-offsets", "3", "2", "min.insync.replicas=2")),
         created);
-    assertEquals(6, fake.ledger.partitions());
+    assertEquals(6, fake.ledger.partitionCount());
     assertEquals(
         "a topic is created like __consumer_offsets",
         fake.context.predictions().get(1).event());
@@ -115,7 +115,7 @@ class TopicSetupTest {
   @Test
   void reportsHangingConsumerGroups() throws Exception {
     start("smallest", "3", "2");
-    fake.answer("group", each -> {
+    fake.stubResponse("group", each -> {
       throw new IllegalStateException("TimeoutException: Timeout expired");
     });
     StepActions.Result result = new TopicSetup(fake.context).run();
@@ -128,8 +128,8 @@ class TopicSetupTest {
   @Test
   void reportsPartitionsWithoutAcknowledgements() throws Exception {
     start("smallest", "3", "2");
-    fake.answer("traffic", each -> {
-      fake.every(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
+    fake.stubResponse("traffic", each -> {
+      fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
       fake.ledger.sent("drill-2", 0, fake.now());
       fake.ledger.found("drill-2", fake.now() + 50_000);
       return List.of();
@@ -144,14 +144,14 @@ class TopicSetupTest {
   @Test
   void skipsTrafficWhenTopicCreationFails() throws Exception {
     start("smallest", "3", "2");
-    fake.answer("create", each -> {
+    fake.stubResponse("create", each -> {
       throw new IllegalStateException(
           "InvalidReplicationFactorException: Unable to replicate the partition 3 time(s)");
     });
     StepActions.Result result = new TopicSetup(fake.context).run();
     assertFalse(result.hasPassed());
     assertEquals("no topic could be created", result.summary());
-    assertEquals(0, fake.ledger.partitions());
+    assertEquals(0, fake.ledger.partitionCount());
     assertEquals(Optional.of(false), fake.context.predictions().get(0).observed());
   }
 }

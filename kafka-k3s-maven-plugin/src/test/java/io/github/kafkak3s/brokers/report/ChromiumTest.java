@@ -28,10 +28,10 @@ class ChromiumTest {
   Path directory;
 
   static boolean isInstalled() {
-    return program().isPresent();
+    return findChromium().isPresent();
   }
 
-  private static Optional<Path> program() {
+  private static Optional<Path> findChromium() {
     return Stream.of(
             Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
@@ -45,7 +45,7 @@ class ChromiumTest {
     Path out = directory.resolve("out");
     Path log = directory.resolve("log");
     List<String> command = new ArrayList<>(List.of(
-        program().orElseThrow().toString(),
+        findChromium().orElseThrow().toString(),
         "--headless",
         "--disable-gpu",
         "--disable-quic",
@@ -81,7 +81,7 @@ class ChromiumTest {
   @Test
   void positionsTimelineSpansWithoutConsoleErrors() throws Exception {
     // The span covers 24.4 s to 34.1 s of 94.86 s; the style sheet computes its position.
-    String page = RehearsalPage.write(Rehearsals.broken())
+    String page = RehearsalPage.write(Rehearsals.failedRehearsal())
         .replace("default-src 'none'", "script-src 'unsafe-inline'")
         .replace("</body>", """
             <p id="place"></p><script>

@@ -23,7 +23,7 @@ import org.xml.sax.InputSource;
 
 /** Parses the HTML report as XML and tests its content and escaping. */
 class RehearsalPageTest {
-  private static Document parsed(Rehearsal rehearsal) throws Exception {
+  private static Document renderAndParse(Rehearsal rehearsal) throws Exception {
     DocumentBuilder builder = DocumentBuilderFactory.newInstance().newDocumentBuilder();
     builder.setErrorHandler(null);
     String text = RehearsalPage.write(rehearsal);
@@ -51,7 +51,7 @@ class RehearsalPageTest {
 
   @Test
   void showsVerdictTablesAndTimeline() throws Exception {
-    Document page = parsed(Rehearsals.broken());
+    Document page = renderAndParse(Rehearsals.failedRehearsal());
     String text = page.getDocumentElement().getTextContent();
     for (String said : List.of(
         "Rehearsal of kafka/kafka on Kafka 4.3.1",
@@ -85,21 +85,22 @@ class RehearsalPageTest {
   }
 
   static Stream<Rehearsal> others() {
-    return Stream.of(Rehearsals.unformed(), Rehearsals.empty(), Rehearsals.large());
+    return Stream.of(
+        Rehearsals.rehearsalWithoutQuorum(), Rehearsals.empty(), Rehearsals.largeRehearsal());
   }
 
   @ParameterizedTest
   @MethodSource("others")
   void isWellFormedAndSmall(Rehearsal rehearsal) throws Exception {
-    assertEquals(1, elements(parsed(rehearsal), "h1").size());
+    assertEquals(1, elements(renderAndParse(rehearsal), "h1").size());
     assertTrue(RehearsalPage.write(rehearsal).length() < 300_000);
   }
 
   @Test
   void escapesTextFromManifestsAndLogs() throws Exception {
-    Document page = parsed(Rehearsals.nasty());
+    Document page = renderAndParse(Rehearsals.rehearsalWithHostileText());
     Set<String> tags = tags(page);
-    tags.removeAll(tags(parsed(Rehearsals.broken())));
+    tags.removeAll(tags(renderAndParse(Rehearsals.failedRehearsal())));
     assertEquals(Set.of(), tags, "elements and attributes that no template has");
     assertTrue(page.getDocumentElement()
         .getTextContent()

@@ -35,22 +35,22 @@ import org.junit.jupiter.api.TestFactory;
  * full for the broken rehearsal, and as a patch for the others.
  */
 class RehearsalReportsTest {
-  private static final Path EXPECTED = CaseFiles.group("rehearse/report");
+  private static final Path EXPECTED = CaseFiles.groupDirectory("rehearse/report");
   private static final String PAGE = "target/kafka-k3s/rehearsal/rehearsal.html";
 
   private static Map<String, Rehearsal> all() {
     return new TreeMap<>(Map.of(
-        "holds", Rehearsals.holds(),
-        "broken", Rehearsals.broken(),
-        "disagrees", Rehearsals.disagrees(),
-        "unformed", Rehearsals.unformed(),
-        "unfinished", Rehearsals.unfinished(),
+        "holds", Rehearsals.passingRehearsal(),
+        "broken", Rehearsals.failedRehearsal(),
+        "disagrees", Rehearsals.rehearsalWithDisagreement(),
+        "unformed", Rehearsals.rehearsalWithoutQuorum(),
+        "unfinished", Rehearsals.timedOutRehearsal(),
         "empty", Rehearsals.empty(),
-        "nasty", Rehearsals.nasty(),
-        "large", Rehearsals.large()));
+        "nasty", Rehearsals.rehearsalWithHostileText(),
+        "large", Rehearsals.largeRehearsal()));
   }
 
-  private static Map<String, String> written(String name, Rehearsal rehearsal) {
+  private static Map<String, String> renderReports(String name, Rehearsal rehearsal) {
     return new TreeMap<>(Map.of(
         name + "/console.txt", console(rehearsal),
         name + "/report.json", RehearsalJson.write(rehearsal),
@@ -64,8 +64,8 @@ class RehearsalReportsTest {
   }
 
   /** Keeps only the first three of the hundreds of latency buckets. */
-  private static String brief(String text) {
-    return Golden.json(
+  private static String truncateLatencies(String text) {
+    return Golden.compactJson(
         text.replaceAll("(\"latencies\": \\[(?:\\s*\\{[^}]*},){3})(?:\\s*\\{[^}]*},?)*+", "$1 …"));
   }
 
@@ -73,11 +73,11 @@ class RehearsalReportsTest {
   void matchesGoldenFiles() throws IOException {
     SortedMap<String, String> all = new TreeMap<>();
     for (String name : List.of("holds", "broken", "unformed", "unfinished")) {
-      all.putAll(written(name, all().get(name)));
+      all.putAll(renderReports(name, all().get(name)));
     }
     // RehearsalPageTest covers the HTML report.
     all.keySet().removeIf(name -> name.endsWith(".html"));
-    all.replaceAll((name, text) -> name.endsWith(".json") ? brief(text) : text);
+    all.replaceAll((name, text) -> name.endsWith(".json") ? truncateLatencies(text) : text);
     SortedMap<String, String> broken = new TreeMap<>(all.subMap("broken", "broken~"));
     Golden.check(EXPECTED.resolve("others.patch"), LinePatch.of(broken, all));
     for (Map.Entry<String, String> file : broken.entrySet()) {
@@ -90,10 +90,10 @@ class RehearsalReportsTest {
     Locale before = Locale.getDefault();
     return all().entrySet().stream()
         .map(each -> dynamicTest(each.getKey(), () -> {
-          Map<String, String> texts = written(each.getKey(), each.getValue());
+          Map<String, String> texts = renderReports(each.getKey(), each.getValue());
           try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(texts, written(each.getKey(), all().get(each.getKey())));
+            assertEquals(texts, renderReports(each.getKey(), all().get(each.getKey())));
           } finally {
             Locale.setDefault(before);
           }
@@ -113,7 +113,7 @@ class RehearsalReportsTest {
 
   @Test
   void schemaRejectsInvalidReports() throws IOException {
-    String text = RehearsalJson.write(Rehearsals.holds());
+    String text = RehearsalJson.write(Rehearsals.passingRehearsal());
     Map<String, String> faults = Map.of(
         "\"verdict\": \"holds\"", "\"verdict\": \"HOLDS\"",
         "\"toMs\": 4130", "\"toMs\": \"4130\"",
@@ -136,7 +136,7 @@ class RehearsalReportsTest {
 
   @TestFactory
   Stream<DynamicTest> canBeWrittenAsUtf8AndHidesSecrets() {
-    return written("nasty", Rehearsals.nasty()).entrySet().stream()
+    return renderReports("nasty", Rehearsals.rehearsalWithHostileText()).entrySet().stream()
         .map(file -> dynamicTest(file.getKey(), () -> {
           String text = file.getValue();
           assertTrue(StandardCharsets.UTF_8.newEncoder().canEncode(text));
@@ -149,14 +149,14 @@ class RehearsalReportsTest {
     all()
         .values()
         .forEach(rehearsal -> RehearsalTable.lines(rehearsal, PAGE).forEach(line -> {
-          assertEquals(Texts.visible(line.text()), line.text());
+          assertEquals(Texts.escapeInvisible(line.text()), line.text());
           assertFalse(line.text().isBlank(), "empty line");
         }));
   }
 
   @Test
   void consoleReportsDisagreementAsPluginBugWithIssueUrl() {
-    String text = console(Rehearsals.disagrees());
+    String text = console(Rehearsals.rehearsalWithDisagreement());
     assertTrue(
         text.startsWith(
             "[ERROR] rehearsal of kafka/kafka on Kafka 4.3.1 (3 pods, 94.9 s): DISAGREES\n"),
@@ -169,8 +169,8 @@ class RehearsalReportsTest {
 
   @Test
   void logsOnlyFailuresAsErrors() {
-    assertFalse(console(Rehearsals.holds()).contains("[ERROR]"));
-    List<String> errors = console(Rehearsals.broken())
+    assertFalse(console(Rehearsals.passingRehearsal()).contains("[ERROR]"));
+    List<String> errors = console(Rehearsals.failedRehearsal())
         .lines()
         .filter(line -> line.startsWith("[ERROR]"))
         .toList();
@@ -184,9 +184,9 @@ class RehearsalReportsTest {
   void formatsCountsAndDurations() {
     assertEquals(
         List.of("0", "999", "-1,000", "1,234,567"),
-        Stream.of(0, 999, -1000, 1_234_567).map(NumberFormat::count).toList());
+        Stream.of(0, 999, -1000, 1_234_567).map(NumberFormat::formatCount).toList());
     assertEquals(
         List.of("0 ms", "999 ms", "1.0 s", "9.4 s", "9.5 s"),
-        Stream.of(0, 999, 1000, 9449, 9450).map(NumberFormat::time).toList());
+        Stream.of(0, 999, 1000, 9449, 9450).map(NumberFormat::formatDuration).toList());
   }
 }

@@ -37,7 +37,7 @@ public final class Rehearsals {
   private Rehearsals() {}
 
   /** Returns a successful rehearsal of three combined nodes. */
-  public static Rehearsal holds() {
+  public static Rehearsal passingRehearsal() {
     List<StepResult> steps = List.of(
         new StepResult(
             Step.FORM, 0, 4130, PASSED, "3 pods formatted and ready, kafka-0 leads", List.of()),
@@ -77,7 +77,7 @@ public final class Rehearsals {
         "deploy/production/kafka.yaml",
         "kafka/kafka",
         "4.3.1",
-        combined(),
+        combinedPods(),
         steps,
         claims(),
         new Traffic(17_290, 17_284, 6, 17_284, 0, 21_240, 69_060),
@@ -90,8 +90,8 @@ public final class Rehearsals {
   }
 
   /** Returns a rehearsal that timed out during the rolling update. */
-  public static Rehearsal unfinished() {
-    Rehearsal unformed = unformed();
+  public static Rehearsal timedOutRehearsal() {
+    Rehearsal unformed = rehearsalWithoutQuorum();
     String late = "not tried, the time of the rehearsal was over";
     return new Rehearsal(
         unformed.file(),
@@ -117,10 +117,11 @@ public final class Rehearsals {
   }
 
   /**
-   * Returns {@link #holds} with a broken guarantee, failed steps, lost records and a disagreement.
+   * Returns {@link #passingRehearsal} with a broken guarantee, failed steps, lost records and a
+   * disagreement.
    */
-  public static Rehearsal broken() {
-    Rehearsal good = holds();
+  public static Rehearsal failedRehearsal() {
+    Rehearsal good = passingRehearsal();
     List<StepResult> steps = new ArrayList<>(good.steps());
     steps.set(
         3,
@@ -169,8 +170,8 @@ public final class Rehearsals {
   }
 
   /** Returns a rehearsal whose only problem is a wrong prediction by the model. */
-  public static Rehearsal disagrees() {
-    Rehearsal good = holds();
+  public static Rehearsal rehearsalWithDisagreement() {
+    Rehearsal good = passingRehearsal();
     List<Prediction> claims = new ArrayList<>(good.claims());
     claims.set(
         4,
@@ -196,7 +197,7 @@ public final class Rehearsals {
   }
 
   /** Returns a rehearsal that ended because the quorum did not form. */
-  public static Rehearsal unformed() {
+  public static Rehearsal rehearsalWithoutQuorum() {
     List<Span> spans = List.of(
         new Span("k-0", 0, 30_000, "starting"),
         new Span("k-1", 0, 2100, "starting"),
@@ -240,7 +241,7 @@ public final class Rehearsals {
   }
 
   /** Returns a rehearsal with hostile text in every field and inconsistent timestamps. */
-  public static Rehearsal nasty() {
+  public static Rehearsal rehearsalWithHostileText() {
     String wide = "w".repeat(5000) + NASTY;
     return new Rehearsal(
         NASTY,
@@ -296,7 +297,7 @@ public final class Rehearsals {
   }
 
   /** Returns a very large rehearsal: 12 pods, 60 partitions and ten minutes. */
-  public static Rehearsal large() {
+  public static Rehearsal largeRehearsal() {
     long end = 600_000;
     List<String> names =
         IntStream.range(0, 12).mapToObj(i -> "kafka-orders-europe-" + i).toList();
@@ -363,7 +364,7 @@ public final class Rehearsals {
         List.of());
   }
 
-  private static List<PodInfo> combined() {
+  private static List<PodInfo> combinedPods() {
     List<PodInfo> pods = new ArrayList<>();
     for (int i = 0; i < THREE.size(); i++) {
       pods.add(new PodInfo(THREE.get(i), i, List.of("broker", "controller"), "StatefulSet/kafka"));
@@ -377,7 +378,7 @@ public final class Rehearsals {
     for (Promise promise : List.of(Promise.WRITES, Promise.READS, Promise.CONTROL)) {
       Optional<String> guarantee = promise == Promise.CONTROL
           ? Optional.empty()
-          : Optional.of(promise.word() + ": 1 node failure");
+          : Optional.of(promise.displayName() + ": 1 node failure");
       boolean isWrites = promise == Promise.WRITES;
       claims.add(claim(
           promise,
@@ -439,9 +440,9 @@ public final class Rehearsals {
 
   private static Timeline timeline() {
     List<Span> spans = new ArrayList<>();
-    spans(spans, "kafka-0", 3900, "S18100-19900-22800 K24400-34100-37300");
-    spans(spans, "kafka-1", 4000, "S12200-14100-17000 K38100-47400-50900 K69000-86000-89800");
-    spans(spans, "kafka-2", 3800, "S6100-8200-11100 K51700-60800-63900 K69000-87000-91500");
+    addPodSpans(spans, "kafka-0", 3900, "S18100-19900-22800 K24400-34100-37300");
+    addPodSpans(spans, "kafka-1", 4000, "S12200-14100-17000 K38100-47400-50900 K69000-86000-89800");
+    addPodSpans(spans, "kafka-2", 3800, "S6100-8200-11100 K51700-60800-63900 K69000-87000-91500");
     List<Leader> leaders = List.of(
         new Leader(0, ""),
         new Leader(2700, "kafka-0"),
@@ -457,7 +458,7 @@ public final class Rehearsals {
    * Parses outages like {@code S100-200-300}: S (stopped) or K (killed), then the stop, start and
    * ready times.
    */
-  private static void spans(List<Span> spans, String pod, long formed, String absences) {
+  private static void addPodSpans(List<Span> spans, String pod, long formed, String absences) {
     spans.add(new Span(pod, 0, formed, "starting"));
     long ready = formed;
     for (String absence : absences.split(" ")) {

@@ -63,9 +63,9 @@ class CompanionsConsequences {
      * Returns the kafka.yaml entry of the test user with the given number. The user has the given
      * fields and a rule that denies this ACL.
      */
-    String without(String spec, int number) {
+    String userYamlDenyingThisAcl(String spec, int number) {
       String name = pattern.replace("app0", "app" + number);
-      return user(
+      return userYaml(
           number,
           spec
               + ", acls: [{type: deny, operations: [%s], resource: %s, name: \"%s\"}]"
@@ -79,14 +79,14 @@ class CompanionsConsequences {
     Process start(EmittedCluster cluster, String user) throws Exception;
 
     /** Gives the application some input and returns whether it has produced output. */
-    boolean works(EmittedCluster cluster, String user) throws Exception;
+    boolean feedInputAndCheckOutput(EmittedCluster cluster, String user) throws Exception;
   }
 
   @Test
   void streamsNeedsExactlyTheGeneratedAcls() throws Exception {
     List<Path> jars = new ArrayList<>(Classpath.of("companions").jars());
     String path = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-    String source = edited(
+    String source = applyReplacements(
         PageFiles.ofEcosystemTools().get("Totals.java"),
         "Path.of(\"/etc/kafka-client/client.properties\")",
         "Path.of(args[1])",
@@ -102,19 +102,20 @@ class CompanionsConsequences {
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, "-cp", path, "-d", directory.toString(), file.toString()));
     jars.add(directory);
-    check(
+    assertNeedsExactlyGeneratedAcls(
         "streams: %s, reads: [orders], writes: [totals]",
         new Program() {
           @Override
           public Process start(EmittedCluster cluster, String user) throws Exception {
             String client = cluster.client("kafka-user-" + user).toString();
             String state = directory.resolve(user).toString();
-            return cluster.launch(jars, "Totals", List.of(user, client, state), log(user));
+            return cluster.launch(jars, "Totals", List.of(user, client, state), logFileOf(user));
           }
 
           @Override
-          public boolean works(EmittedCluster cluster, String user) throws Exception {
-            LabClient ops = cluster.as(cluster.client("kafka-user-ops"));
+          public boolean feedInputAndCheckOutput(EmittedCluster cluster, String user)
+              throws Exception {
+            LabClient ops = cluster.connectAs(cluster.client("kafka-user-ops"));
             ops.setTimeoutSeconds(1);
             ops.produce("orders", 1);
             return ops.consume("totals", "ops", 1) == 1;
@@ -130,18 +131,18 @@ class CompanionsConsequences {
         .findFirst()
         .orElseThrow();
     jars.remove(plugin);
-    Manifest config = Manifest.of(LabBundles.companions()).stream()
-        .filter(manifest -> manifest.is("ConfigMap"))
+    Manifest config = Manifest.of(LabBundles.ecosystemToolsBundle()).stream()
+        .filter(manifest -> manifest.hasKind("ConfigMap"))
         .filter(manifest -> manifest.root().textAt("metadata", "name").equals("connect"))
         .findFirst()
         .orElseThrow();
-    check(
+    assertNeedsExactlyGeneratedAcls(
         "connect: %s, reads: [totals], writes: [totals]",
         new Program() {
           @Override
           public Process start(EmittedCluster cluster, String user) throws Exception {
             Path own = Files.createDirectories(directory.resolve(user));
-            String worker = edited(
+            String worker = applyReplacements(
                 config.root().textAt("data", "connect.properties"),
                 "=connect",
                 "=" + user,
@@ -149,8 +150,8 @@ class CompanionsConsequences {
                 plugin.getParent().toString());
             Files.writeString(
                 own.resolve("connect.properties"),
-                worker + "listeners=http://" + address(cluster) + ":8083\n");
-            String script = edited(
+                worker + "listeners=http://" + brokerAddress(cluster) + ":8083\n");
+            String script = applyReplacements(
                 config.root().textAt("data", "start.sh"),
                 "/etc/connect/connect.properties",
                 own.resolve("connect.properties").toString(),
@@ -161,23 +162,24 @@ class CompanionsConsequences {
                 "exec /opt/kafka/bin/connect-distributed.sh",
                 "exec test -s");
             ProcessBuilder bash = new ProcessBuilder("bash", "-ec", script).inheritIO();
-            bash.environment().put("POD_IP", address(cluster));
+            bash.environment().put("POD_IP", brokerAddress(cluster));
             assertEquals(0, bash.start().waitFor());
             Files.writeString(own.resolve("source.txt"), "a line of " + user + "\n");
             return cluster.launch(
                 jars,
                 "org.apache.kafka.connect.cli.ConnectDistributed",
                 List.of(own.resolve("worker.properties").toString()),
-                log(user));
+                logFileOf(user));
           }
 
           @Override
-          public boolean works(EmittedCluster cluster, String user) throws Exception {
+          public boolean feedInputAndCheckOutput(EmittedCluster cluster, String user)
+              throws Exception {
             Path own = directory.resolve(user);
             Path sink = own.resolve("sink.txt");
-            create(cluster, "source-" + user, """
+            tryCreateConnector(cluster, "source-" + user, """
             {"connector.class": "FileStreamSource", "topic": "totals", "file": "%s"}""".formatted(own.resolve("source.txt")));
-            create(cluster, "sink-" + user, """
+            tryCreateConnector(cluster, "sink-" + user, """
             {"connector.class": "FileStreamSink", "topics": "totals", "file": "%s"}""".formatted(sink));
             return Files.exists(sink) && Files.readString(sink).contains("a line of " + user);
           }
@@ -185,8 +187,9 @@ class CompanionsConsequences {
   }
 
   /** Tries to create a connector. Failures are ignored, because the worker may not be ready yet. */
-  private static void create(EmittedCluster cluster, String name, String config) throws Exception {
-    URI uri = URI.create("http://" + address(cluster) + ":8083/connectors");
+  private static void tryCreateConnector(EmittedCluster cluster, String name, String config)
+      throws Exception {
+    URI uri = URI.create("http://" + brokerAddress(cluster) + ":8083/connectors");
     HttpRequest request = HttpRequest.newBuilder(uri)
         .timeout(Duration.ofSeconds(2))
         .header("Content-Type", "application/json")
@@ -200,33 +203,34 @@ class CompanionsConsequences {
     }
   }
 
-  private static String address(EmittedCluster cluster) {
+  private static String brokerAddress(EmittedCluster cluster) {
     return cluster.node("kafka-0").address();
   }
 
-  private Path log(String user) {
+  private Path logFileOf(String user) {
     return directory.resolve(user + ".log");
   }
 
-  private void check(String fields, Program program) throws Exception {
+  private void assertNeedsExactlyGeneratedAcls(String fields, Program program) throws Exception {
     try (EmittedCluster cluster =
-        EmittedCluster.of(LabBundles.RELEASE, KAFKA_YAML + user(0, fields))) {
-      List<Acl> acls = acls(cluster);
+        EmittedCluster.of(LabBundles.RELEASE, KAFKA_YAML + userYaml(0, fields))) {
+      List<Acl> acls = readGeneratedAcls(cluster);
       assertTrue(acls.size() > 5, acls::toString);
-      StringBuilder users = new StringBuilder(user(0, fields));
+      StringBuilder users = new StringBuilder(userYaml(0, fields));
       for (int i = 0; i < acls.size(); i++) {
-        users.append(acls.get(i).without(fields, i + 1));
+        users.append(acls.get(i).userYamlDenyingThisAcl(fields, i + 1));
       }
       cluster.change(KAFKA_YAML + users);
       cluster.boot();
       cluster.provision();
-      run(cluster, program, "app0", "");
+      runUntilWorkingOrDenied(cluster, program, "app0", "");
       for (int i = 0; i < acls.size(); i++) {
-        run(cluster, program, "app" + (i + 1), acls.get(i).operation().toUpperCase(Locale.ROOT));
+        runUntilWorkingOrDenied(
+            cluster, program, "app" + (i + 1), acls.get(i).operation().toUpperCase(Locale.ROOT));
       }
       // Check the first application for denials again, because it may have sent more requests after
       // producing its output.
-      assertEquals(Set.of(), denied(cluster, "app0"));
+      assertEquals(Set.of(), deniedOperations(cluster, "app0"));
     }
   }
 
@@ -234,19 +238,22 @@ class CompanionsConsequences {
    * Runs an application until it works or, if an operation is given, until that operation is
    * denied.
    */
-  private void run(EmittedCluster cluster, Program program, String user, String operation)
-      throws Exception {
+  private void runUntilWorkingOrDenied(
+      EmittedCluster cluster, Program program, String user, String operation) throws Exception {
     Process process = program.start(cluster, user);
     try {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
       boolean isDone = false;
       while (!isDone) {
-        assertTrue(System.nanoTime() < end, () -> user + " " + operation + "\n" + text(log(user)));
-        boolean works = program.works(cluster, user);
-        isDone = operation.isEmpty() ? works : denied(cluster, user).contains(operation);
+        assertTrue(
+            System.nanoTime() < end,
+            () -> user + " " + operation + "\n" + readLogTail(logFileOf(user)));
+        boolean works = program.feedInputAndCheckOutput(cluster, user);
+        isDone = operation.isEmpty() ? works : deniedOperations(cluster, user).contains(operation);
         Thread.sleep(200);
       }
-      assertEquals(operation.isEmpty() ? Set.of() : Set.of(operation), denied(cluster, user));
+      assertEquals(
+          operation.isEmpty() ? Set.of() : Set.of(operation), deniedOperations(cluster, user));
     } finally {
       process.destroyForcibly().waitFor();
     }
@@ -256,7 +263,8 @@ class CompanionsConsequences {
    * Returns the operations that the broker has denied to a user. DESCRIBE_CONFIGS is ignored,
    * because Connect attempts it but does not need it.
    */
-  private static Set<String> denied(EmittedCluster cluster, String user) throws IOException {
+  private static Set<String> deniedOperations(EmittedCluster cluster, String user)
+      throws IOException {
     Matcher denial = Pattern.compile("User:" + user + " is Denied operation = (\\w+)")
         .matcher(cluster.node("kafka-0").log());
     Set<String> operations = new TreeSet<>();
@@ -267,7 +275,7 @@ class CompanionsConsequences {
     return operations;
   }
 
-  private static List<Acl> acls(EmittedCluster cluster) {
+  private static List<Acl> readGeneratedAcls(EmittedCluster cluster) {
     return cluster.objects("ConfigMap").stream()
         .flatMap(map -> map.textAt("data", "cluster.state").lines())
         .filter(line -> line.startsWith("allow app0 "))
@@ -276,11 +284,11 @@ class CompanionsConsequences {
         .toList();
   }
 
-  private static String user(int number, String fields) {
+  private static String userYaml(int number, String fields) {
     return "    app%s: {%s}\n".formatted(number, fields.replace("%s", "app" + number));
   }
 
-  private static String edited(String text, String... edits) {
+  private static String applyReplacements(String text, String... edits) {
     String edited = text;
     for (int i = 0; i < edits.length; i += 2) {
       assertTrue(edited.contains(edits[i]), edits[i]);
@@ -289,7 +297,7 @@ class CompanionsConsequences {
     return edited;
   }
 
-  private static String text(Path file) {
+  private static String readLogTail(Path file) {
     try {
       String text = Files.readString(file);
       return text.substring(Math.max(0, text.length() - 4_000));

@@ -79,7 +79,8 @@ class MigrationConsequences {
     assertNotEquals(kafkaYaml, tooStrict);
     try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, OLD);
         EmittedCluster fresh = EmittedCluster.of(LabBundles.RELEASE, tooStrict)) {
-      Files.write(hosts(fresh), Files.readAllLines(hosts(old)), StandardOpenOption.APPEND);
+      Files.write(
+          hostsFileOf(fresh), Files.readAllLines(hostsFileOf(old)), StandardOpenOption.APPEND);
       for (EmittedCluster cluster : List.of(old, fresh)) {
         cluster.boot();
         cluster.provision();
@@ -87,45 +88,47 @@ class MigrationConsequences {
       oldProperties = old.client("old-user-mirror");
       secrets.put("kafka-user-mirror", fresh.client("kafka-user-mirror"));
       mirror = new MirrorPod(fresh.machine(), files.get("apps/mirror.yaml"));
-      Set<String> committed = new TreeSet<>(client(old, "old-user-shop", "produce", "before"));
+      Set<String> committed = new TreeSet<>(runClient(old, "old-user-shop", "produce", "before"));
 
-      Deque<String> start = commands("Start copying");
+      Deque<String> start = readKubectlCommands("Start copying");
       run(start.remove());
-      await(start.remove(), output -> output.contains(CAUGHT_UP));
+      awaitCommandOutput(start.remove(), output -> output.contains(CAUGHT_UP));
       assertTrue(mirror.isReady());
-      Set<String> billed = new TreeSet<>(client(old, "old-user-shop", "consume", "billing"));
+      Set<String> billed = new TreeSet<>(runClient(old, "old-user-shop", "consume", "billing"));
 
-      committed.addAll(client(old, "old-user-shop", "produce-large", "scan"));
-      committed.addAll(client(old, "old-user-shop", "produce", "stalled"));
-      Deque<String> stalled = commands("If copying stalls");
-      await(stalled.remove(), log -> log.contains("RecordTooLargeException"));
+      committed.addAll(runClient(old, "old-user-shop", "produce-large", "scan"));
+      committed.addAll(runClient(old, "old-user-shop", "produce", "stalled"));
+      Deque<String> stalled = readKubectlCommands("If copying stalls");
+      awaitCommandOutput(stalled.remove(), log -> log.contains("RecordTooLargeException"));
       assertFalse(mirror.isReady());
       assertTrue(mirror.isRunning());
       fresh.change(kafkaYaml);
       fresh.provision();
       run(stalled.remove());
-      committed.addAll(client(old, "old-user-shop", "produce", "last"));
+      committed.addAll(runClient(old, "old-user-shop", "produce", "last"));
 
-      Deque<String> cutOver = commands("Cut over");
-      await(cutOver.remove(), output -> output.contains("shop") && !output.contains("Ongoing"));
-      billed.addAll(client(old, "old-user-shop", "consume", "billing"));
-      await(cutOver.remove(), MigrationConsequences::showsNoLag);
-      await(cutOver.remove(), output -> output.contains(CAUGHT_UP));
-      await(cutOver.remove(), MigrationConsequences::showsNoLag);
+      Deque<String> cutOver = readKubectlCommands("Cut over");
+      awaitCommandOutput(
+          cutOver.remove(), output -> output.contains("shop") && !output.contains("Ongoing"));
+      billed.addAll(runClient(old, "old-user-shop", "consume", "billing"));
+      awaitCommandOutput(cutOver.remove(), MigrationConsequences::showsNoLag);
+      awaitCommandOutput(cutOver.remove(), output -> output.contains(CAUGHT_UP));
+      awaitCommandOutput(cutOver.remove(), MigrationConsequences::showsNoLag);
       run(cutOver.remove());
       assertTrue(start.isEmpty() && stalled.isEmpty() && cutOver.isEmpty());
 
-      List<String> copied = client(fresh, "kafka-user-audit", "consume", "audit");
+      List<String> copied = runClient(fresh, "kafka-user-audit", "consume", "audit");
       assertEquals(committed, new TreeSet<>(copied));
       assertEquals(committed, billed);
       // The group continues exactly where it stopped: it reads the new records and no others.
-      Set<String> added = new TreeSet<>(client(fresh, "kafka-user-audit", "produce", "after"));
-      assertEquals(added, new TreeSet<>(client(fresh, "kafka-user-billing", "consume", "billing")));
+      Set<String> added = new TreeSet<>(runClient(fresh, "kafka-user-audit", "produce", "after"));
+      assertEquals(
+          added, new TreeSet<>(runClient(fresh, "kafka-user-billing", "consume", "billing")));
       System.out.printf("%s records committed, %s copied%n", committed.size(), copied.size());
     }
   }
 
-  private static Path hosts(EmittedCluster cluster) {
+  private static Path hostsFileOf(EmittedCluster cluster) {
     return cluster.machine().directory().resolve("hosts");
   }
 
@@ -133,7 +136,7 @@ class MigrationConsequences {
    * Returns the arguments of the {@code kubectl} commands under the given heading of
    * docs/migrating.md.
    */
-  private static Deque<String> commands(String heading) throws IOException {
+  private static Deque<String> readKubectlCommands(String heading) throws IOException {
     return new ArrayDeque<>(Files.readAllLines(PAGE).stream()
         .dropWhile(line -> !line.equals("## " + heading))
         .skip(1)
@@ -172,7 +175,7 @@ class MigrationConsequences {
   }
 
   /** Repeats a command until its output is the expected one. */
-  private void await(String command, Predicate<String> expected) throws Exception {
+  private void awaitCommandOutput(String command, Predicate<String> expected) throws Exception {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
     for (String output = run(command); !expected.test(output); output = run(command)) {
       assertTrue(
@@ -191,7 +194,7 @@ class MigrationConsequences {
   }
 
   /** Runs a {@link MigrationClient} and returns the records that it committed or read. */
-  private static List<String> client(EmittedCluster cluster, String secret, String... action)
+  private static List<String> runClient(EmittedCluster cluster, String secret, String... action)
       throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of(cluster.client(secret).toString()));
     arguments.addAll(List.of(action));

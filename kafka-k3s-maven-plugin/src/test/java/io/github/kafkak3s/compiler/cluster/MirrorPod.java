@@ -85,8 +85,8 @@ final class MirrorPod {
         K8sObject map =
             manifests.find("ConfigMap", "", volume.textAt("configMap", "name")).orElseThrow();
         for (Map.Entry<String, String> file :
-            K8sObject.texts(map.node().at("data")).entrySet()) {
-          write(mount.path() + "/" + file.getKey(), localize(file.getValue()));
+            K8sObject.toStringMap(map.node().at("data")).entrySet()) {
+          write(mount.path() + "/" + file.getKey(), toLocalPathsAndPort(file.getValue()));
         }
       }
     }
@@ -121,10 +121,11 @@ final class MirrorPod {
   }
 
   private Process launch(List<String> command, Path output) throws IOException {
-    return machine.launch(command.stream().map(this::localize).toList(), root, Map.of(), output);
+    return machine.launch(
+        command.stream().map(this::toLocalPathsAndPort).toList(), root, Map.of(), output);
   }
 
-  private String localize(String text) {
+  private String toLocalPathsAndPort(String text) {
     return text.replaceAll("/(etc/mirror|tmp/mirror|opt/kafka)", root + "/$1")
         .replaceAll("(?<=[:=])9999\\b", Integer.toString(jmxPort));
   }

@@ -25,10 +25,10 @@ class RetentionTest {
   })
   void derivesRetentionFromVolumeSize(
       String size, int volumes, int partitions, long kept, long segment) {
-    Map<String, String> options = Retention.options(
+    Map<String, String> options = Retention.defaultRetentionProperties(
         config(Map.of()), new Storage(size, "local-path", volumes, "kraft"), partitions);
-    assertEquals(kept, mebibytes(options, "log.retention.bytes", 0));
-    assertEquals(segment, mebibytes(options, "log.segment.bytes", 1024));
+    assertEquals(kept, sizeInMebibytes(options, "log.retention.bytes", 0));
+    assertEquals(segment, sizeInMebibytes(options, "log.segment.bytes", 1024));
   }
 
   @ParameterizedTest
@@ -42,26 +42,28 @@ class RetentionTest {
         "log.cleanup.policy=compact"
       })
   void setsNoDefaultWhenUserConfiguresRetention(String option) {
-    assertTrue(of(option).isEmpty());
+    assertTrue(retentionDefaultsWith(option).isEmpty());
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"log.retention.hours=72", "log.retention.ms=1000", "log.cleanup.policy=delete"})
   void setsDefaultWhenRetentionTimeIsShorter(String option) {
-    assertEquals(1536, mebibytes(of(option), "log.retention.bytes", 0));
+    assertEquals(1536, sizeInMebibytes(retentionDefaultsWith(option), "log.retention.bytes", 0));
   }
 
   @Test
   void segmentFitsLargestMessage() {
     assertEquals(
-        801, mebibytes(of("message.max.bytes=" + (800L << 20)), "log.segment.bytes", 1024));
+        801,
+        sizeInMebibytes(
+            retentionDefaultsWith("message.max.bytes=" + (800L << 20)), "log.segment.bytes", 1024));
   }
 
   @Test
   void keepsExplicitSegmentSize() {
-    Map<String, String> options = of("log.segment.bytes=" + (128L << 20));
-    assertEquals(1920, mebibytes(options, "log.retention.bytes", 0));
+    Map<String, String> options = retentionDefaultsWith("log.segment.bytes=" + (128L << 20));
+    assertEquals(1920, sizeInMebibytes(options, "log.retention.bytes", 0));
     assertEquals(1, options.size());
   }
 
@@ -70,15 +72,15 @@ class RetentionTest {
         written, OptionCatalogue.of(KafkaReleases.find("4.3.1").orElseThrow()));
   }
 
-  private static Map<String, String> of(String option) {
+  private static Map<String, String> retentionDefaultsWith(String option) {
     int equals = option.indexOf('=');
-    return Retention.options(
+    return Retention.defaultRetentionProperties(
         config(Map.of(option.substring(0, equals), option.substring(equals + 1))),
         new Storage("10Gi", "local-path", 1, "kraft"),
         1);
   }
 
-  private static long mebibytes(Map<String, String> options, String name, long otherwise) {
+  private static long sizeInMebibytes(Map<String, String> options, String name, long otherwise) {
     return options.containsKey(name) ? Long.parseLong(options.get(name)) >> 20 : otherwise;
   }
 }

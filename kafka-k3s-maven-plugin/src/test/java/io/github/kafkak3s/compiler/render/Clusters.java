@@ -39,12 +39,12 @@ final class Clusters {
   }
 
   /** Returns the minimal cluster with overrides, or empty if the result is invalid. */
-  static Optional<Cluster> find(String changes) {
+  static Optional<Cluster> tryResolveMinimalCluster(String changes) {
     return resolve(SMALLEST, changes);
   }
 
   /** Returns a cluster with three dedicated controllers and a broker pool, with overrides. */
-  static Cluster dedicated(int brokers, String changes) {
+  static Cluster withDedicatedControllers(int brokers, String changes) {
     return resolve("""
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
@@ -58,7 +58,8 @@ final class Clusters {
   }
 
   private static Optional<Cluster> resolve(String base, String changes) {
-    String text = YamlWriter.write(merged(Trees.tree(base), Trees.tree(changes)));
+    String text =
+        YamlWriter.write(applyMergePatch(Trees.parseYaml(base), Trees.parseYaml(changes)));
     Findings findings = new Findings();
     return KafkaFileReader.read("kafka.yaml", text, findings)
         .flatMap(files -> ClusterResolver.resolve(
@@ -66,13 +67,14 @@ final class Clusters {
   }
 
   /** Applies a JSON merge patch, in which null removes a field. */
-  private static Object merged(Object base, Object changes) {
+  private static Object applyMergePatch(Object base, Object changes) {
     if (!(changes instanceof Map<?, ?> changed)) {
       return changes;
     }
     Map<Object, Object> merged =
         new LinkedHashMap<>(base instanceof Map<?, ?> map ? map : Map.of());
-    changed.forEach((key, value) -> merged.compute(key, (same, old) -> merged(old, value)));
+    changed.forEach(
+        (key, value) -> merged.compute(key, (same, old) -> applyMergePatch(old, value)));
     return merged;
   }
 }

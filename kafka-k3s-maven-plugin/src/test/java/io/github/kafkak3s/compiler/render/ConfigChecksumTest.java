@@ -12,24 +12,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which changes restart pods. The checksum value itself is pinned by the golden bundle. */
 class ConfigChecksumTest {
-  private final String before = checksum(Clusters.dedicated(3, "{}"));
+  private final String before = checksum(Clusters.withDedicatedControllers(3, "{}"));
 
   @Test
   void addingBrokersKeepsChecksum() {
     // With twelve brokers, one pod name is a prefix of another.
-    assertEquals(before, checksum(Clusters.dedicated(12, "{}")));
+    assertEquals(before, checksum(Clusters.withDedicatedControllers(12, "{}")));
   }
 
   @Test
   void perNodeConfigDifferenceChangesChecksum() {
-    Cluster cluster = Clusters.dedicated(3, "{}");
+    Cluster cluster = Clusters.withDedicatedControllers(3, "{}");
     cluster.pools().get(1).nodes().get(2).options().put("num.io.threads", "4");
     assertNotEquals(before, checksum(cluster));
   }
 
   @Test
   void formatPolicyRestartAndLabelsKeepChecksum() {
-    assertEquals(before, checksum(Clusters.dedicated(3, """
+    assertEquals(before, checksum(Clusters.withDedicatedControllers(3, """
         metadata: {labels: {team: shop}}
         spec:
           bootstrap: false
@@ -40,20 +40,30 @@ class ConfigChecksumTest {
 
   @Test
   void loggingChangesChecksumButMetadataVersionDoesNot() {
-    assertNotEquals(before, checksum(Clusters.dedicated(3, "{spec: {logging: {root: WARN}}}")));
-    assertEquals(before, checksum(Clusters.dedicated(3, "{spec: {metadataVersion: 4.2-IV1}}")));
+    assertNotEquals(
+        before, checksum(Clusters.withDedicatedControllers(3, "{spec: {logging: {root: WARN}}}")));
+    assertEquals(
+        before,
+        checksum(Clusters.withDedicatedControllers(3, "{spec: {metadataVersion: 4.2-IV1}}")));
   }
 
   @Test
   void patchedConfigMapIsHashedCompletely() {
-    String patched = checksum(Clusters.dedicated(3, "{}"), "{op: add, path: /data/more, value: x}");
+    String patched = checksum(
+        Clusters.withDedicatedControllers(3, "{}"), "{op: add, path: /data/more, value: x}");
     assertNotEquals(before, patched);
     assertNotEquals(
-        patched, checksum(Clusters.dedicated(3, "{}"), "{op: add, path: /data/more, value: y}"));
+        patched,
+        checksum(
+            Clusters.withDedicatedControllers(3, "{}"), "{op: add, path: /data/more, value: y}"));
     assertNotEquals(
-        patched, checksum(Clusters.dedicated(3, "{}"), "{op: add, path: /data/most, value: x}"));
+        patched,
+        checksum(
+            Clusters.withDedicatedControllers(3, "{}"), "{op: add, path: /data/most, value: x}"));
     assertNotEquals(
-        patched, checksum(Clusters.dedicated(4, "{}"), "{op: add, path: /data/more, value: x}"));
+        patched,
+        checksum(
+            Clusters.withDedicatedControllers(4, "{}"), "{op: add, path: /data/more, value: x}"));
   }
 
   @ParameterizedTest
@@ -64,18 +74,18 @@ class ConfigChecksumTest {
         "{op: replace, path: /data/format.policy, value: \"bootstrap=false\\n\"}"
       })
   void patchOfMetadataOrFormatFilesKeepsChecksum(String operation) {
-    assertEquals(before, checksum(Clusters.dedicated(3, "{}"), operation));
+    assertEquals(before, checksum(Clusters.withDedicatedControllers(3, "{}"), operation));
   }
 
   private static String checksum(Cluster cluster, String... operations) {
     List<ObjectPatch> patches = operations.length == 0
         ? List.of()
-        : List.of(PatchesTest.patch("ConfigMap", "orders-brokers-config", operations));
+        : List.of(PatchesTest.parsePatch("ConfigMap", "orders-brokers-config", operations));
     Findings findings = new Findings();
     List<RenderedObject> objects = Renderer.render(cluster, patches, findings);
     assertEquals(List.of(), findings.sorted());
     return Trees.textsAt(
-            PatchesTest.tree(objects, "orders-brokers-statefulset.yaml"),
+            PatchesTest.treeOfFile(objects, "orders-brokers-statefulset.yaml"),
             "spec",
             "template",
             "metadata",

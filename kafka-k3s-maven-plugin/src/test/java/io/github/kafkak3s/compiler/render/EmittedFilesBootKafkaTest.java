@@ -128,7 +128,7 @@ class EmittedFilesBootKafkaTest {
     ManifestModel bundle = LocalBundles.loadModel(files);
     List<ProcessHandle> children;
     try (LocalCluster cluster = prepare(bundle, LabBundles.RELEASE)) {
-      assertHolds(RehearsalRun.run(
+      assertRehearsalPassed(RehearsalRun.run(
           bundle,
           bundle.clusters().get(0),
           cluster,
@@ -156,7 +156,7 @@ class EmittedFilesBootKafkaTest {
     assertFalse(Files.exists(run.resolve("pods/kafka-0/volumes/data/kraft")));
   }
 
-  private static void assertHolds(Rehearsal rehearsal) {
+  private static void assertRehearsalPassed(Rehearsal rehearsal) {
     assertEquals(Verdict.HOLDS, rehearsal.verdict(), rehearsal::toString);
     assertTrue(rehearsal.steps().stream().allMatch(step -> step.outcome() == Outcome.PASSED));
     Traffic traffic = rehearsal.traffic();
@@ -187,15 +187,15 @@ class EmittedFilesBootKafkaTest {
   private void assertMatchesKafkaYaml(LocalCluster cluster, Path files, Expected expected)
       throws Exception {
     assertTrue(
-        EXPECTED_LOCAL_CHANGES.containsAll(replaced(cluster)),
-        () -> "the bundle is not run as it is: " + replaced(cluster));
-    Map<String, Properties> emitted = emitted(files);
+        EXPECTED_LOCAL_CHANGES.containsAll(locallyChangedSettings(cluster)),
+        () -> "the bundle is not run as it is: " + locallyChangedSettings(cluster));
+    Map<String, Properties> emitted = readGeneratedProperties(files);
     Path log = run.resolve("client.log");
     try (LabClient client = new LabClient(
         cluster.startChild(
             LabClientMain.class.getName(),
             "128m",
-            List.of(service(files), controllers(emitted)),
+            List.of(bootstrapServiceAddress(files), controllerAddresses(emitted)),
             log),
         log)) {
       LabClient.Quorum quorum = client.awaitQuorum(expected.voters(), expected.brokers());
@@ -209,15 +209,15 @@ class EmittedFilesBootKafkaTest {
           client.topicOptions("orders").get("min.insync.replicas").value(),
           "effective min.insync.replicas of a topic created with defaults");
       if (expected.brokers() > 1) {
-        assertServes(client, expected);
+        assertServesClients(client, expected);
       }
 
       assertEquals(
           emitted.keySet(),
           cluster.pods().stream().map(LocalPod::name).collect(Collectors.toSet()));
       assertAll(cluster.pods().stream()
-          .map(pod -> () -> assertRunsWithItsFile(pod, emitted.get(pod.name()), client)));
-      assertEquals(advertised(emitted), client.nodes());
+          .map(pod -> () -> assertGeneratedConfigIsInEffect(pod, emitted.get(pod.name()), client)));
+      assertEquals(advertisedBrokers(emitted), client.nodes());
       assertEquals(
           expected.racks(),
           new TreeSet<>(
@@ -233,7 +233,7 @@ class EmittedFilesBootKafkaTest {
   }
 
   /** Asserts that clients work and that the internal topics get the configured replication. */
-  private static void assertServes(LabClient client, Expected expected) throws Exception {
+  private static void assertServesClients(LabClient client, Expected expected) throws Exception {
     assertEquals(RECORDS, client.produce("orders", RECORDS));
     assertEquals(RECORDS, client.consume("orders", "readers", RECORDS));
     assertEquals(RECORDS, client.produceInTransaction("orders", RECORDS));
@@ -245,17 +245,17 @@ class EmittedFilesBootKafkaTest {
         client.topicOptions("__transaction_state").get("min.insync.replicas").value());
   }
 
-  private static Set<String> replaced(LocalCluster cluster) {
+  private static Set<String> locallyChangedSettings(LocalCluster cluster) {
     return cluster.replacements().stream()
         .map(LocalChange::what)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns the generated server properties by pod name. */
-  private static Map<String, Properties> emitted(Path files) throws IOException {
+  private static Map<String, Properties> readGeneratedProperties(Path files) throws IOException {
     Map<String, Properties> emitted = new TreeMap<>();
     for (Manifest manifest : Manifest.of(files)) {
-      if (manifest.is("ConfigMap") && manifest.root().at("data") instanceof YamlMap data) {
+      if (manifest.hasKind("ConfigMap") && manifest.root().at("data") instanceof YamlMap data) {
         for (String file : data.byName().keySet()) {
           if (file.endsWith(SUFFIX) && !file.startsWith("log4j")) {
             Properties options = new Properties();
@@ -269,9 +269,9 @@ class EmittedFilesBootKafkaTest {
   }
 
   /** Returns the host and port of the Service that clients use. */
-  private static String service(Path files) throws IOException {
+  private static String bootstrapServiceAddress(Path files) throws IOException {
     YamlNode service = Manifest.of(files).stream()
-        .filter(manifest -> manifest.is("Service"))
+        .filter(manifest -> manifest.hasKind("Service"))
         .map(Manifest::root)
         .filter(root -> !root.textAt("spec", "clusterIP").equals("None"))
         .findFirst()
@@ -280,14 +280,14 @@ class EmittedFilesBootKafkaTest {
         + ".svc.cluster.local:" + service.textAt("spec", "ports", "0", "port");
   }
 
-  private static String controllers(Map<String, Properties> emitted) {
+  private static String controllerAddresses(Map<String, Properties> emitted) {
     String voters = emitted.values().iterator().next().getProperty("controller.quorum.voters");
     return voters.replaceAll("[0-9]+@", "");
   }
 
   /** Asserts that every property in the generated file is in effect with the same value. */
-  private static void assertRunsWithItsFile(LocalPod pod, Properties file, LabClient client)
-      throws Exception {
+  private static void assertGeneratedConfigIsInEffect(
+      LocalPod pod, Properties file, LabClient client) throws Exception {
     int id = Integer.parseInt(file.getProperty("node.id"));
     assertEquals(id, pod.id());
     Map<String, LabClient.Option> effective =
@@ -310,7 +310,7 @@ class EmittedFilesBootKafkaTest {
   }
 
   /** Returns the broker addresses that the generated files advertise to clients. */
-  private static Map<Integer, LabClient.Node> advertised(Map<String, Properties> emitted) {
+  private static Map<Integer, LabClient.Node> advertisedBrokers(Map<String, Properties> emitted) {
     Map<Integer, LabClient.Node> nodes = new TreeMap<>();
     for (Properties file : emitted.values()) {
       for (String listener : file.getProperty("advertised.listeners", "").split(",")) {

@@ -64,7 +64,7 @@ final class ExternalAccessProxy implements AutoCloseable {
     }
     for (YamlNode service : cluster.objects("Service")) {
       for (YamlNode port : service.itemsAt("spec", "ports")) {
-        Target target = new Target(selected(service), ports.get(port.textAt("targetPort")));
+        Target target = new Target(podsSelectedBy(service), ports.get(port.textAt("targetPort")));
         services.put(service.textAt("metadata", "name") + ":" + port.textAt("port"), target);
         switch (service.textAt("spec", "type")) {
           case "NodePort" -> open(port.textAt("nodePort"), greeting -> target);
@@ -78,18 +78,20 @@ final class ExternalAccessProxy implements AutoCloseable {
     for (YamlNode routes : cluster.objects("IngressRouteTCP")) {
       if (routes.textAt("spec", "entryPoints", "0").equals("websecure")
           && routes.textAt("spec", "tls", "passthrough").equals("true")) {
-        open(Integer.toString(WEB_SECURE), greeting -> route(routes, sniHostName(greeting)));
+        open(
+            Integer.toString(WEB_SECURE),
+            greeting -> findRouteTarget(routes, sniHostName(greeting)));
       }
     }
   }
 
   /** Returns the pod that a Service selects by name, or all pods if it has no pod name selector. */
-  private Collection<BareNode> selected(YamlNode service) {
+  private Collection<BareNode> podsSelectedBy(YamlNode service) {
     String pod = service.textAt("spec", "selector", POD);
     return pod.isEmpty() ? cluster.pods().values() : List.of(cluster.node(pod));
   }
 
-  private Target route(YamlNode routes, String name) throws IOException {
+  private Target findRouteTarget(YamlNode routes, String name) throws IOException {
     for (YamlNode route : routes.itemsAt("spec", "routes")) {
       if (route.textAt("match").equals("HostSNI(`" + name + "`)")) {
         YamlNode service = route.itemsAt("services").get(0);
@@ -119,7 +121,7 @@ final class ExternalAccessProxy implements AutoCloseable {
   /**
    * Returns a hosts file for an external client, which maps the given names to the proxy address.
    */
-  List<String> hosts(String... names) {
+  List<String> hostsFileLines(String... names) {
     return List.of(ADDRESS + " " + String.join(" ", names));
   }
 

@@ -23,13 +23,13 @@ class ImageListTest {
     "quay.io/x:1@sha256:00, quay.io/x:1@sha256:00"
   })
   void qualifiesReferencesLikeContainerRuntime(String reference, String qualified) {
-    assertEquals(qualified, ImageList.qualified(reference));
-    assertEquals(qualified, ImageList.qualified(qualified));
+    assertEquals(qualified, ImageList.qualifyReference(reference));
+    assertEquals(qualified, ImageList.qualifyReference(qualified));
   }
 
   @Test
   void collectsDistinctContainerAndVolumeImages() {
-    Object list = Trees.tree("""
+    Object list = Trees.parseYaml("""
             kind: List
             items:
             - kind: CronJob
@@ -49,7 +49,7 @@ class ImageListTest {
               data: {containers: "- image: b.io/text-only:1"}
             """);
     Object pod =
-        Trees.tree("{kind: Pod, spec: {containers: [{name: x}, {image: ' '}], volumes: []}}");
+        Trees.parseYaml("{kind: Pod, spec: {containers: [{name: x}, {image: ' '}], volumes: []}}");
     assertEquals(
         List.of("docker.io/library/busybox:latest", "docker.io/z/init:1", "quay.io/models/x:2"),
         ImageList.of(List.of(list, pod)));

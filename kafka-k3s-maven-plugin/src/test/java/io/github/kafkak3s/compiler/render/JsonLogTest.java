@@ -42,8 +42,8 @@ class JsonLogTest {
   @ParameterizedTest
   @MethodSource("releases")
   void logsEachEventAsSingleLineJson(String release) throws Exception {
-    ManifestModel bundle =
-        LocalBundles.loadModel(GoldenBundles.deploy("own-certificate").resolve("kafka"));
+    ManifestModel bundle = LocalBundles.loadModel(
+        GoldenBundles.compileToDirectory("own-certificate").resolve("kafka"));
     try (LocalCluster cluster = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),

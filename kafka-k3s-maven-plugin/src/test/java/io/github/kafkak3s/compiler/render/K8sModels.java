@@ -73,7 +73,7 @@ final class K8sModels implements AutoCloseable {
    * Returns a document's validation errors; empty if the API server's strict decoding would accept
    * it.
    */
-  List<String> problems(String yamlDocument) {
+  List<String> validateDocument(String yamlDocument) {
     List<String> problems = new ArrayList<>();
     Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(yamlDocument);
     if (!(document instanceof Map<?, ?> map)) {
@@ -89,7 +89,7 @@ final class K8sModels implements AutoCloseable {
     try {
       Class<?> model = loader.loadClass(MODELS + kind);
       Object tree = toTree.invoke(gson, document);
-      validator(model).invoke(null, tree);
+      findValidatorMethod(model).invoke(null, tree);
       compare("", tree, toTree.invoke(gson, fromTree.invoke(gson, tree, model)), problems);
     } catch (InvocationTargetException e) {
       problems.add(String.valueOf(e.getCause().getMessage()));
@@ -99,7 +99,7 @@ final class K8sModels implements AutoCloseable {
     return problems;
   }
 
-  private static Method validator(Class<?> model) {
+  private static Method findValidatorMethod(Class<?> model) {
     return Arrays.stream(model.getMethods())
         .filter(method -> method.getName().matches("validateJson(Object|Element)"))
         .findFirst()
@@ -120,8 +120,8 @@ final class K8sModels implements AutoCloseable {
       return;
     }
     // The models add empty maps and lists, so compare only the fields in the document.
-    Map<String, Object> fields = members(written);
-    Map<String, Object> others = members(read);
+    Map<String, Object> fields = childrenByPathSegment(written);
+    Map<String, Object> others = childrenByPathSegment(read);
     for (Map.Entry<String, Object> field : fields.entrySet()) {
       compare(path + "/" + field.getKey(), field.getValue(), others.get(field.getKey()), problems);
     }
@@ -132,7 +132,8 @@ final class K8sModels implements AutoCloseable {
   }
 
   /** Returns an object's fields or an array's items, keyed by path segment. */
-  private static Map<String, Object> members(Object element) throws ReflectiveOperationException {
+  private static Map<String, Object> childrenByPathSegment(Object element)
+      throws ReflectiveOperationException {
     Map<String, Object> members = new LinkedHashMap<>();
     switch (element.getClass().getSimpleName()) {
       case "JsonObject" -> {

@@ -51,7 +51,8 @@ class K8sModelsTest {
           .matches("(cert-manager\\.io|traefik\\.io|monitoring\\.coreos\\.com)/.*")) {
         continue;
       }
-      assertEquals(List.of(), models.problems(manifest.text()), manifest.path().toString());
+      assertEquals(
+          List.of(), models.validateDocument(manifest.text()), manifest.path().toString());
     }
   }
 
@@ -76,13 +77,13 @@ class K8sModelsTest {
       })
   void rejectsInvalidManifest(String good, String bad, String word) throws Exception {
     String text = Manifest.of(LabBundles.bundle("three-combined")).stream()
-        .filter(manifest -> manifest.is("StatefulSet"))
+        .filter(manifest -> manifest.hasKind("StatefulSet"))
         .findFirst()
         .orElseThrow()
         .text();
     String broken = text.replaceFirst(java.util.regex.Pattern.quote(good), bad);
     assertNotEquals(text, broken);
-    List<String> problems = models.problems(broken);
+    List<String> problems = models.validateDocument(broken);
     assertTrue(problems.toString().contains(word), problems::toString);
   }
 }

@@ -54,17 +54,17 @@ class MetricNamesTest {
     List<MatchResult> metrics = METRIC.matcher(text).results().toList();
     assertFalse(metrics.isEmpty());
     for (MatchResult metric : metrics) {
-      assertEquals(metric.group(1) + " [", known(told, metric.group(1) + " ["));
+      assertEquals(metric.group(1) + " [", wordIfExported(told, metric.group(1) + " ["));
       assertFalse(metric.group(2) == null, () -> metric.group() + " of every cluster");
     }
     for (MatchResult labels : LABELS.matcher(text).results().toList()) {
       for (String label : labels.group(1).split(", ")) {
-        assertEquals(label, known(told, label));
+        assertEquals(label, wordIfExported(told, label));
       }
     }
   }
 
-  private static String known(String told, String word) {
+  private static String wordIfExported(String told, String word) {
     return told.contains(word) ? word : "";
   }
 }

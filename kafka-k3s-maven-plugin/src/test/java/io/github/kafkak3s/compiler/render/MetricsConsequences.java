@@ -69,7 +69,7 @@ class MetricsConsequences {
 
   @Reproduces({})
   void everyReleaseExportsSameMetrics(String release) throws Exception {
-    watch(
+    runMonitoredScenario(
         release,
         true,
         (cluster, lab) -> MetricNamesTest.check(MetricsLab.exporterVersion(), lab.scrape()));
@@ -77,10 +77,10 @@ class MetricsConsequences {
 
   @Reproduces({})
   void alertsFireOnlyForTheirCauses(String release) throws Exception {
-    watch(release, false, (cluster, lab) -> {
+    runMonitoredScenario(release, false, (cluster, lab) -> {
       lab.cause("a certificate expires within a day");
       lab.awaitAlert("KafkaCertificateExpires");
-      roll(cluster, lab);
+      performRollingUpdate(cluster, lab);
       String fired = lab.query("max_over_time("
           + "ALERTS{alertstate=\"firing\",alertname!=\"KafkaCertificateExpires\"}[1h])");
       assertFalse(fired.contains("\"value\""), fired);
@@ -107,7 +107,8 @@ class MetricsConsequences {
   }
 
   /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
-  private void watch(String release, boolean isFolded, Scenario drill) throws Exception {
+  private void runMonitoredScenario(String release, boolean isFolded, Scenario drill)
+      throws Exception {
     assumeTrue(
         Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
         "-Dkafka-k3s.metrics names no directory with otelcol-contrib and prometheus");
@@ -136,7 +137,7 @@ class MetricsConsequences {
     while (!provisioner.isDone()) {
       Thread.sleep(100);
     }
-    provisioner.end();
+    provisioner.stopAndGetChanges();
   }
 
   private static UserClient client(LocalCluster cluster, String user) throws Exception {
@@ -154,7 +155,7 @@ class MetricsConsequences {
   }
 
   /** Performs a rolling update from the last pod to the first. */
-  private static void roll(LocalCluster cluster, MetricsLab lab) throws Exception {
+  private static void performRollingUpdate(LocalCluster cluster, MetricsLab lab) throws Exception {
     for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
       LocalPod each = cluster.pods().get(pod);
       each.terminate();

@@ -76,7 +76,7 @@ final class MetricsLab implements AutoCloseable {
         .map(found -> found.group(1))
         .findFirst()
         .orElseThrow();
-    YamlNode container = object(bundle, "Deployment")
+    YamlNode container = findObjectOfKind(bundle, "Deployment")
         .itemsAt("spec", "template", "spec", "containers")
         .get(0);
     String servers = options.getProperty("bootstrap.servers");
@@ -99,7 +99,7 @@ final class MetricsLab implements AutoCloseable {
         "otelcol-contrib",
         container.scalarsAt("args").stream().map(YamlScalar::text).toList());
     String alerts =
-        YamlWriter.write(YamlTrees.of(object(bundle, "PrometheusRule").at("spec")));
+        YamlWriter.write(YamlTrees.of(findObjectOfKind(bundle, "PrometheusRule").at("spec")));
     Files.writeString(
         directory.resolve("alerts.yaml"),
         MINUTES.matcher(alerts).replaceAll(found -> PACE * Integer.parseInt(found.group(1)) + "s"));
@@ -115,9 +115,9 @@ final class MetricsLab implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
-  private static YamlNode object(Path bundle, String kind) throws IOException {
+  private static YamlNode findObjectOfKind(Path bundle, String kind) throws IOException {
     return Manifest.of(bundle).stream()
-        .filter(manifest -> manifest.is(kind))
+        .filter(manifest -> manifest.hasKind(kind))
         .findFirst()
         .orElseThrow()
         .root();
@@ -148,19 +148,19 @@ final class MetricsLab implements AutoCloseable {
 
   /** Returns the exporter's current metrics, or an empty string if it does not respond. */
   String scrape() throws InterruptedException {
-    return get(exporterPort, "/metrics");
+    return httpGet(exporterPort, "/metrics");
   }
 
   /**
    * Returns the JSON result of a PromQL query, or an empty string if Prometheus does not respond.
    */
   String query(String expression) throws InterruptedException {
-    return get(
+    return httpGet(
         prometheusPort,
         "/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
   }
 
-  private String get(int port, String path) throws InterruptedException {
+  private String httpGet(int port, String path) throws InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
     try {

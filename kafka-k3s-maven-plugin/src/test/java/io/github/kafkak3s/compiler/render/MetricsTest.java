@@ -26,15 +26,15 @@ class MetricsTest {
   @Test
   void scopesAlertsAndDashboardToCluster() {
     List<RenderedObject> objects = render(WATCHED);
-    Map<String, Object> alerts = PatchesTest.tree(objects, "kafka-prometheusrule.yaml");
+    Map<String, Object> alerts = PatchesTest.treeOfFile(objects, "kafka-prometheusrule.yaml");
     for (Object alert : Trees.listAt(alerts, "spec", "groups", 0, "rules")) {
-      String expression = (String) Trees.at(alert, "expr");
+      String expression = (String) Trees.valueAt(alert, "expr");
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
-    Map<String, Object> map = PatchesTest.tree(objects, "kafka-dashboard-configmap.yaml");
+    Map<String, Object> map = PatchesTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
     // Grafana's sidecar puts the dashboards of all clusters into one directory.
-    String dashboard = (String) Trees.at(map, "data", "kafka-kafka-kafka.json");
-    assertEquals("Kafka kafka/kafka", Trees.at(Trees.tree(dashboard), "title"));
+    String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");
+    assertEquals("Kafka kafka/kafka", Trees.valueAt(Trees.parseYaml(dashboard), "title"));
     for (String text : List.of(YamlWriter.write(alerts), dashboard)) {
       assertFalse(text.contains("@"), text);
     }
@@ -42,15 +42,15 @@ class MetricsTest {
 
   @Test
   void restrictedNetworkPolicyAllowsExporter() {
-    Object rule = Trees.at(
-        PatchesTest.tree(
+    Object rule = Trees.valueAt(
+        PatchesTest.treeOfFile(
             render(Clusters.smallest(
                 "{spec: {networkPolicy: {clients: [{namespace: shop}]}, metrics: {}}}")),
             "kafka-networkpolicy.yaml"),
         "spec",
         "ingress",
         1);
-    assertEquals(Trees.tree("""
+    assertEquals(Trees.parseYaml("""
             from:
             - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
             - podSelector: {matchLabels: {kafka-k3s/cluster: kafka, kafka-k3s/node: "true"}}

@@ -92,12 +92,12 @@ class ObjectTreeTest {
         StatefulSet.class,
         PodDisruptionBudget.class,
         NetworkPolicy.class)) {
-      check(kind, seen);
+      assertFieldNamesMatchApi(kind, seen);
     }
     assertTrue(seen.size() > 100, "models visited: " + seen.size());
   }
 
-  private static void check(Class<?> model, Set<Class<?>> seen) {
+  private static void assertFieldNamesMatchApi(Class<?> model, Set<Class<?>> seen) {
     if (!model.getName().startsWith("io.fabric8.kubernetes.api.model.")
         || model == Quantity.class
         || model == IntOrString.class
@@ -109,17 +109,17 @@ class ObjectTreeTest {
       if (property != null) {
         assertEquals(property.value(), ObjectTree.jsonName(field), field.toString());
       }
-      check(field.getGenericType(), seen);
+      assertFieldNamesMatchApi(field.getGenericType(), seen);
     }
   }
 
-  private static void check(Type type, Set<Class<?>> seen) {
+  private static void assertFieldNamesMatchApi(Type type, Set<Class<?>> seen) {
     if (type instanceof ParameterizedType parameterized) {
       for (Type argument : parameterized.getActualTypeArguments()) {
-        check(argument, seen);
+        assertFieldNamesMatchApi(argument, seen);
       }
     } else if (type instanceof Class<?> model) {
-      check(model, seen);
+      assertFieldNamesMatchApi(model, seen);
     }
   }
 }

@@ -52,7 +52,7 @@ class OutsideConsequences {
       Map<String, Path> clients = new LinkedHashMap<>();
       clients.put("ports", cluster.plainClient("k3s.lan:31090"));
       clients.put("balanced", cluster.plainClient("nodes.lan:9194"));
-      assertServes(cluster, clients);
+      assertServesExternalClients(cluster, clients);
     }
   }
 
@@ -64,16 +64,16 @@ class OutsideConsequences {
       for (String way : List.of("ports", "balanced", "web")) {
         clients.put(way, cluster.client("kafka-user-shop", "client-" + way + ".properties"));
       }
-      assertServes(cluster, clients);
+      assertServesExternalClients(cluster, clients);
     }
   }
 
-  private static void assertServes(EmittedCluster cluster, Map<String, Path> clients)
+  private static void assertServesExternalClients(EmittedCluster cluster, Map<String, Path> clients)
       throws Exception {
     cluster.boot();
     cluster.provision();
     try (ExternalAccessProxy doors = new ExternalAccessProxy(cluster);
-        LabClient client = cluster.externalClient(doors.hosts(
+        LabClient client = cluster.externalClient(doors.hostsFileLines(
             "k3s.lan",
             "nodes.lan",
             "kafka.lan",
@@ -82,7 +82,7 @@ class OutsideConsequences {
             "kafka-2.kafka.lan"))) {
       for (Map.Entry<String, Path> each : clients.entrySet()) {
         String topic = each.getKey();
-        client.as(each.getValue());
+        client.loadConfig(each.getValue());
         assertEquals(
             ADVERTISED.get(topic),
             client.nodes().values().stream()
@@ -93,7 +93,7 @@ class OutsideConsequences {
       cluster.roll();
       for (Map.Entry<String, Path> each : clients.entrySet()) {
         String topic = each.getKey();
-        client.as(each.getValue());
+        client.loadConfig(each.getValue());
         assertEquals(RECORDS, client.produce(topic, RECORDS));
         assertEquals(RECORDS, client.consume(topic, "shop", RECORDS));
       }

@@ -24,7 +24,7 @@ class PatchesTest {
   @Test
   void appliesOperationsInOrderToTargetOnly() {
     List<RenderedObject> objects = render(
-        patch(
+        parsePatch(
             "StatefulSet",
             "kafka",
             "{op: add, path: /spec/template/spec/runtimeClassName, value: kata}",
@@ -32,12 +32,12 @@ class PatchesTest {
             "{op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 2Gi}"));
 
     assertEquals(List.of(), findings.sorted());
-    Map<String, Object> set = tree(objects, "kafka-statefulset.yaml");
-    assertEquals("kata", Trees.at(set, "spec", "template", "spec", "runtimeClassName"));
-    assertEquals("kata", Trees.at(set, "metadata", "labels", "a"));
+    Map<String, Object> set = treeOfFile(objects, "kafka-statefulset.yaml");
+    assertEquals("kata", Trees.valueAt(set, "spec", "template", "spec", "runtimeClassName"));
+    assertEquals("kata", Trees.valueAt(set, "metadata", "labels", "a"));
     for (RenderedObject untouched : Renderer.render(Clusters.smallest(), List.of(), findings)) {
       if (!untouched.fileName().equals("kafka-statefulset.yaml")) {
-        assertEquals(untouched.tree(), tree(objects, untouched.fileName()));
+        assertEquals(untouched.tree(), treeOfFile(objects, untouched.fileName()));
       }
     }
   }
@@ -45,10 +45,10 @@ class PatchesTest {
   @Test
   void appliesMultiplePatchesInOrder() {
     List<RenderedObject> objects = render(
-        patch("Service", "kafka", "{op: add, path: /spec/x, value: 1}"),
-        patch("Service", "kafka", "{op: replace, path: /spec/x, value: 2}"));
+        parsePatch("Service", "kafka", "{op: add, path: /spec/x, value: 1}"),
+        parsePatch("Service", "kafka", "{op: replace, path: /spec/x, value: 2}"));
     assertEquals(List.of(), findings.sorted());
-    assertEquals(2L, Trees.at(tree(objects, "kafka-service.yaml"), "spec", "x"));
+    assertEquals(2L, Trees.valueAt(treeOfFile(objects, "kafka-service.yaml"), "spec", "x"));
   }
 
   @ParameterizedTest
@@ -60,7 +60,7 @@ class PatchesTest {
         "Deployment  | gateway | the objects are Namespace/kafka, ServiceAccount/kafka"
       })
   void reportsMissingTarget(String kind, String name, String help) {
-    render(patch(kind, name, "{op: add, path: /spec/x, value: 1}"));
+    render(parsePatch(kind, name, "{op: add, path: /spec/x, value: 1}"));
     Finding finding = onlyFinding();
     assertEquals("KK0010", finding.rule().id());
     assertEquals(TARGET, finding.place());
@@ -70,7 +70,7 @@ class PatchesTest {
 
   @Test
   void reportsFailedOperationAndLeavesObjectUnchanged() {
-    List<RenderedObject> objects = render(patch(
+    List<RenderedObject> objects = render(parsePatch(
         "Service",
         "kafka",
         "{op: add, path: /spec/x, value: 1}",
@@ -81,7 +81,7 @@ class PatchesTest {
     assertEquals(
         "test on Service/kafka does not apply: the test fails: /spec/type is \"ClusterIP\", not \"NodePort\"",
         finding.message());
-    assertNull(Trees.at(tree(objects, "kafka-service.yaml"), "spec", "x"));
+    assertNull(Trees.valueAt(treeOfFile(objects, "kafka-service.yaml"), "spec", "x"));
   }
 
   @ParameterizedTest
@@ -100,7 +100,7 @@ class PatchesTest {
         "apiVersion         | {op: replace, path: '', value: []}"
       })
   void rejectsChangesToKindNameOrNamespace(String field, String operation) {
-    render(patch("Service", "kafka", operation));
+    render(parsePatch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
     assertTrue(finding.message().contains("it changes " + field + ","), finding.message());
@@ -115,7 +115,7 @@ class PatchesTest {
         "{op: replace, path: /spec/type, value: [{a: null}]}",
       })
   void rejectsNullValues(String operation) {
-    render(patch("Service", "kafka", operation));
+    render(parsePatch("Service", "kafka", operation));
     Finding finding = onlyFinding();
     assertEquals("KK0011", finding.rule().id());
     assertTrue(finding.message().contains("use op: remove to remove something"), finding.message());
@@ -124,15 +124,15 @@ class PatchesTest {
   @Test
   void disablesFluxSubstitutionWhenPatchAddsVariable() {
     List<RenderedObject> objects = render(
-        patch("ConfigMap", "kafka-config", "{op: add, path: /data/note, value: '${HOME}'}"),
-        patch(
+        parsePatch("ConfigMap", "kafka-config", "{op: add, path: /data/note, value: '${HOME}'}"),
+        parsePatch(
             "Service",
             "kafka",
             "{op: add, path: /metadata/annotations, value: {a: '$HOME $(x)'}}"));
     assertEquals(List.of(), findings.sorted());
     List<String> exempt = new ArrayList<>();
     for (RenderedObject object : objects) {
-      Object annotation = Trees.at(
+      Object annotation = Trees.valueAt(
           object.tree(), "metadata", "annotations", "kustomize.toolkit.fluxcd.io/substitute");
       if (annotation != null) {
         assertEquals("disabled", annotation);
@@ -151,17 +151,17 @@ class PatchesTest {
     return Renderer.render(Clusters.smallest(), List.of(patches), findings);
   }
 
-  static ObjectPatch patch(String kind, String name, String... operations) {
+  static ObjectPatch parsePatch(String kind, String name, String... operations) {
     List<PatchOperation> list = new ArrayList<>();
     for (String yaml : operations) {
-      PatchOperation read = operation(yaml);
+      PatchOperation read = parseOperation(yaml);
       Place place = new Place("kafka.yaml", 10, 5, "/spec/patches/0/patch/" + list.size());
       list.add(new PatchOperation(place, read.kind(), read.path(), read.from(), read.value()));
     }
     return new ObjectPatch(TARGET, kind, name, list);
   }
 
-  static Map<String, Object> tree(List<RenderedObject> objects, String fileName) {
+  static Map<String, Object> treeOfFile(List<RenderedObject> objects, String fileName) {
     return objects.stream()
         .filter(object -> object.fileName().equals(fileName))
         .findFirst()
@@ -169,15 +169,15 @@ class PatchesTest {
         .tree();
   }
 
-  private static PatchOperation operation(String yaml) {
-    Object tree = Trees.tree(yaml);
-    String kind = (String) Trees.at(tree, "op");
-    String from = (String) Trees.at(tree, "from");
+  private static PatchOperation parseOperation(String yaml) {
+    Object tree = Trees.parseYaml(yaml);
+    String kind = (String) Trees.valueAt(tree, "op");
+    String from = (String) Trees.valueAt(tree, "from");
     return new PatchOperation(
         Place.ofFile("kafka.yaml"),
         PatchOperation.Kind.valueOf(kind.toUpperCase(Locale.ROOT)),
-        (String) Trees.at(tree, "path"),
+        (String) Trees.valueAt(tree, "path"),
         from == null ? "" : from,
-        Trees.at(tree, "value"));
+        Trees.valueAt(tree, "value"));
   }
 }

@@ -16,10 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PodTemplateTest {
   @Test
   void usesLog4j1BeforeKafka4() {
-    Object pod = pod("{spec: {version: 3.9.2}}");
+    Object pod = renderPodSpec("{spec: {version: 3.9.2}}");
     assertTrue(Trees.listAt(pod, "containers", 0, "command")
         .contains("KAFKA_LOG4J_OPTS=-Dlog4j.configuration=file:/etc/kafka-k3s/log4j.properties"));
-    Map<String, String> data = data("""
+    Map<String, String> data = renderConfigMapData("""
         spec: {version: 3.9.2, logging: {root: WARN, loggers: {kafka.request.logger: DEBUG}}}
         """);
     assertEquals(
@@ -42,7 +42,8 @@ class PodTemplateTest {
 
   @Test
   void rendersNamedLoggersAfterRootLogger() {
-    String text = data("{spec: {logging: {root: ERROR, loggers: {b: 'OFF', a.x: TRACE}}}}")
+    String text = renderConfigMapData(
+            "{spec: {logging: {root: ERROR, loggers: {b: 'OFF', a.x: TRACE}}}}")
         .get("log4j2.yaml");
     assertEquals("""
           Loggers:
@@ -66,21 +67,25 @@ class PodTemplateTest {
           image:
             {repository: confluentinc/cp-kafka, tag: 8.0.0, pullPolicy: Always, pullSecrets: [hub, lan]}
         """;
-    Object pod = pod(cpKafka);
+    Object pod = renderPodSpec(cpKafka);
     List<?> command = Trees.listAt(pod, "containers", 0, "command");
     assertEquals("/usr/bin/kafka-server-start", command.get(command.size() - 1));
     for (String list : List.of("initContainers", "containers")) {
-      assertEquals("docker.io/confluentinc/cp-kafka:8.0.0", Trees.at(pod, list, 0, "image"));
-      assertEquals("Always", Trees.at(pod, list, 0, "imagePullPolicy"));
+      assertEquals("docker.io/confluentinc/cp-kafka:8.0.0", Trees.valueAt(pod, list, 0, "image"));
+      assertEquals("Always", Trees.valueAt(pod, list, 0, "imagePullPolicy"));
     }
     assertEquals(
-        List.of(Map.of("name", "hub"), Map.of("name", "lan")), Trees.at(pod, "imagePullSecrets"));
-    assertTrue(data(cpKafka).get("format.sh").contains("\n/usr/bin/kafka-storage format "));
+        List.of(Map.of("name", "hub"), Map.of("name", "lan")),
+        Trees.valueAt(pod, "imagePullSecrets"));
+    assertTrue(
+        renderConfigMapData(cpKafka).get("format.sh").contains("\n/usr/bin/kafka-storage format "));
   }
 
   @Test
   void passesMetadataVersionToFormatScript() {
-    assertTrue(data("{spec: {metadataVersion: 4.2-IV1}}").get("format.sh").contains("""
+    assertTrue(renderConfigMapData("{spec: {metadataVersion: 4.2-IV1}}")
+        .get("format.sh")
+        .contains("""
                   --cluster-id=q3mBf0RzTkSVh7nXw2LdYA --release-version=4.2-IV1 --config "$config"
                 """));
   }
@@ -90,18 +95,20 @@ class PodTemplateTest {
     String reformat = "bootstrap: false, reformat: [kafka-2, kafka-0]";
     assertEquals(
         "bootstrap=false\nreformat=kafka-0\nreformat=kafka-2\n",
-        data("{spec: {version: 4.0.2, " + reformat + "}}").get("format.policy"));
-    assertEquals("bootstrap=false\n", data("{spec: {" + reformat + "}}").get("format.policy"));
+        renderConfigMapData("{spec: {version: 4.0.2, " + reformat + "}}").get("format.policy"));
+    assertEquals(
+        "bootstrap=false\n",
+        renderConfigMapData("{spec: {" + reformat + "}}").get("format.policy"));
   }
 
   @Test
   void jbodUsesOnePvcPerDiskWithMetadataOnFirst() {
-    String threeDisks = ofPool("storage: {size: 20Gi, class: longhorn, volumes: 3}");
-    Map<String, Object> set = statefulSet(threeDisks);
+    String threeDisks = poolOverride("storage: {size: 20Gi, class: longhorn, volumes: 3}");
+    Map<String, Object> set = renderStatefulSet(threeDisks);
     assertEquals(
         List.of("data-0", "data-1", "data-2"),
         Trees.listAt(set, "spec", "volumeClaimTemplates").stream()
-            .map(claim -> Trees.at(claim, "metadata", "name"))
+            .map(claim -> Trees.valueAt(claim, "metadata", "name"))
             .toList());
     assertEquals(
         List.of(
@@ -113,17 +120,21 @@ class PodTemplateTest {
             "/tmp",
             "/etc/kafka-k3s-copy"),
         Trees.listAt(set, "spec", "template", "spec", "initContainers", 0, "volumeMounts").stream()
-            .map(mount -> Trees.at(mount, "mountPath"))
+            .map(mount -> Trees.valueAt(mount, "mountPath"))
             .toList());
-    assertTrue(
-        data(threeDisks).get("format.sh").contains("\nmetadata=/var/lib/kafka/data-0/kraft\n"));
-    assertNull(Trees.at(set, "spec", "template", "spec", "tolerations"));
+    assertTrue(renderConfigMapData(threeDisks)
+        .get("format.sh")
+        .contains("\nmetadata=/var/lib/kafka/data-0/kraft\n"));
+    assertNull(Trees.valueAt(set, "spec", "template", "spec", "tolerations"));
   }
 
   @Test
   void putsJvmOptionsBeforeStartScript() {
     List<?> command = Trees.listAt(
-        pod(ofPool("jvmOptions: ['-XX:+UseZGC', '-Da=b']")), "containers", 0, "command");
+        renderPodSpec(poolOverride("jvmOptions: ['-XX:+UseZGC', '-Da=b']")),
+        "containers",
+        0,
+        "command");
     assertEquals(
         List.of(
             "KAFKA_OPTS=-XX:-UseG1GC -javaagent:/etc/kafka-k3s/node.jar=/etc/kafka-k3s/$(POD_NAME)"
@@ -134,36 +145,38 @@ class PodTemplateTest {
 
   @Test
   void appliesPoolSchedulingFieldsAndAnnotations() {
-    String changes = ofPool("""
+    String changes = poolOverride("""
         zone: a, nodeSelector: {disk: ssd}, priorityClassName: high, restart: 2026-11-22 certificates,
         podLabels: {tier: data}, podAnnotations: {a/b: c}
         """);
-    Object pod = pod(changes);
-    assertEquals(Trees.tree("""
+    Object pod = renderPodSpec(changes);
+    assertEquals(Trees.parseYaml("""
             requiredDuringSchedulingIgnoredDuringExecution:
               nodeSelectorTerms:
               - matchExpressions:
                 - {key: topology.kubernetes.io/zone, operator: In, values: [a]}
-            """), Trees.at(pod, "affinity", "nodeAffinity"));
-    assertEquals(Map.of("disk", "ssd"), Trees.at(pod, "nodeSelector"));
-    assertEquals("high", Trees.at(pod, "priorityClassName"));
+            """), Trees.valueAt(pod, "affinity", "nodeAffinity"));
+    assertEquals(Map.of("disk", "ssd"), Trees.valueAt(pod, "nodeSelector"));
+    assertEquals("high", Trees.valueAt(pod, "priorityClassName"));
     Map<String, String> annotations =
-        Trees.textsAt(statefulSet(changes), "spec", "template", "metadata", "annotations");
+        Trees.textsAt(renderStatefulSet(changes), "spec", "template", "metadata", "annotations");
     assertEquals("2026-11-22 certificates", annotations.get("kafka-k3s/restart"));
     assertEquals("c", annotations.get("a/b"));
     assertEquals(
         "data",
-        Trees.textsAt(statefulSet(changes), "spec", "template", "metadata", "labels")
+        Trees.textsAt(renderStatefulSet(changes), "spec", "template", "metadata", "labels")
             .get("tier"));
   }
 
   @Test
   void poolTolerationsExtendAndOverrideDefaults() {
-    assertEquals(Trees.tree("""
+    assertEquals(
+        Trees.parseYaml("""
             - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute}
             - {key: dedicated, operator: Equal, value: kafka, effect: NoSchedule}
             - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 60}
-            """), normalised(Trees.at(pod(ofPool("""
+            """),
+        roundTripThroughYaml(Trees.valueAt(renderPodSpec(poolOverride("""
                 tolerations: [
                   {key: dedicated, operator: Equal, value: kafka, effect: NoSchedule},
                   {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 60},
@@ -173,8 +186,9 @@ class PodTemplateTest {
 
   @Test
   void preferredSpreadUsesWeight100() {
-    Object affinity = Trees.at(pod(ofPool("spread: preferred")), "affinity", "podAntiAffinity");
-    assertEquals(Trees.tree("""
+    Object affinity = Trees.valueAt(
+        renderPodSpec(poolOverride("spread: preferred")), "affinity", "podAntiAffinity");
+    assertEquals(Trees.parseYaml("""
             preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
@@ -187,14 +201,14 @@ class PodTemplateTest {
   @Test
   void addingBrokerPoolKeepsExistingPodTemplate() {
     assertEquals(
-        Trees.at(statefulSet("{}"), "spec", "template"),
-        Trees.at(statefulSet(withTwoMore("broker")), "spec", "template"));
+        Trees.valueAt(renderStatefulSet("{}"), "spec", "template"),
+        Trees.valueAt(renderStatefulSet(overrideAddingTwoNodePool("broker")), "spec", "template"));
   }
 
   @Test
   void addsAntiAffinityForDedicatedControllers() {
-    Object affinity = Trees.at(
-        pod(withTwoMore("controller")),
+    Object affinity = Trees.valueAt(
+        renderPodSpec(overrideAddingTwoNodePool("controller")),
         "affinity",
         "podAntiAffinity",
         "requiredDuringSchedulingIgnoredDuringExecution");
@@ -204,26 +218,27 @@ class PodTemplateTest {
   @ParameterizedTest
   @CsvSource({"10Gi, 15", "29Gi, 15", "100Gi, 30", "1Ti, 240", "4Ti, 960", "1Ei, 15360"})
   void startupProbeScalesWithVolumeSize(String size, int minutes) {
-    Object probe = Trees.at(
-        pod(ofPool("storage: {size: %s, class: longhorn}".formatted(size))),
+    Object probe = Trees.valueAt(
+        renderPodSpec(poolOverride("storage: {size: %s, class: longhorn}".formatted(size))),
         "containers",
         0,
         "startupProbe");
     assertEquals(
         minutes * 60,
-        (int) Trees.at(probe, "periodSeconds") * (int) Trees.at(probe, "failureThreshold"));
+        (int) Trees.valueAt(probe, "periodSeconds")
+            * (int) Trees.valueAt(probe, "failureThreshold"));
   }
 
   @Test
   void networkPolicyAllowsMetricsClients() {
-    Object rule = Trees.at(
-        PatchesTest.tree(
+    Object rule = Trees.valueAt(
+        PatchesTest.treeOfFile(
             render("{spec: {metrics: {jmxPort: 9404, clients: [{namespace: monitoring}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
         "ingress",
         2);
-    assertEquals(Trees.tree("""
+    assertEquals(Trees.parseYaml("""
             from:
             - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
             ports:
@@ -241,7 +256,7 @@ class PodTemplateTest {
     "kafkas,"
   })
   void enforcesPodSecurityOnlyInDedicatedNamespace(String namespace, String enforced) {
-    Map<String, Object> object = PatchesTest.tree(
+    Map<String, Object> object = PatchesTest.treeOfFile(
         render("{metadata: {name: orders, namespace: %s}}".formatted(namespace)),
         "orders-namespace.yaml");
     Map<String, String> labels = Trees.textsAt(object, "metadata", "labels");
@@ -251,15 +266,17 @@ class PodTemplateTest {
 
   @Test
   void omitsAffinityWithoutSpreadOrZone() {
-    assertNull(Trees.at(pod(ofPool("spread: none")), "affinity"));
+    assertNull(Trees.valueAt(renderPodSpec(poolOverride("spread: none")), "affinity"));
   }
 
   @Test
   void preservesResourceQuantities() {
-    assertEquals(Trees.tree("""
+    assertEquals(
+        Trees.parseYaml("""
             limits: {memory: 1536Mi}
             requests: {cpu: 1500m, ephemeral-storage: 1G, memory: 1536Mi}
-            """), Trees.at(pod(ofPool("""
+            """),
+        Trees.valueAt(renderPodSpec(poolOverride("""
                 resources: {
                   limits: {memory: 1536Mi},
                   requests: {memory: 1536Mi, cpu: 1500m, ephemeral-storage: 1G}}
@@ -268,14 +285,14 @@ class PodTemplateTest {
 
   @Test
   void networkPolicyAllowsOnlyListedNamespacesAndKafkaPods() {
-    Object rule = Trees.at(
-        PatchesTest.tree(
+    Object rule = Trees.valueAt(
+        PatchesTest.treeOfFile(
             render("{spec: {networkPolicy: {clients: [{namespace: shop}, {namespace: billing}]}}}"),
             "kafka-networkpolicy.yaml"),
         "spec",
         "ingress",
         1);
-    assertEquals(Trees.tree("""
+    assertEquals(Trees.parseYaml("""
             from:
             - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
             - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: billing}}
@@ -286,11 +303,11 @@ class PodTemplateTest {
   }
 
   /** Returns an override that sets the given fields on the pool. */
-  private static String ofPool(String fields) {
+  private static String poolOverride(String fields) {
     return "{spec: {nodePools: {kafka: {" + fields + "}}}}";
   }
 
-  private static String withTwoMore(String role) {
+  private static String overrideAddingTwoNodePool(String role) {
     return """
         spec:
           nodePools: {more: {roles: [%s], replicas: 2, firstNodeId: 100, storage: {size: 10Gi}}}
@@ -298,20 +315,20 @@ class PodTemplateTest {
   }
 
   /** Round-trips a tree through YAML so that int and long values compare equal. */
-  private static Object normalised(Object tree) {
-    return Trees.tree(YamlWriter.write(tree));
+  private static Object roundTripThroughYaml(Object tree) {
+    return Trees.parseYaml(YamlWriter.write(tree));
   }
 
-  private static Object pod(String changes) {
-    return Trees.at(statefulSet(changes), "spec", "template", "spec");
+  private static Object renderPodSpec(String changes) {
+    return Trees.valueAt(renderStatefulSet(changes), "spec", "template", "spec");
   }
 
-  private static Map<String, Object> statefulSet(String changes) {
-    return PatchesTest.tree(render(changes), "kafka-statefulset.yaml");
+  private static Map<String, Object> renderStatefulSet(String changes) {
+    return PatchesTest.treeOfFile(render(changes), "kafka-statefulset.yaml");
   }
 
-  private static Map<String, String> data(String changes) {
-    return Trees.textsAt(PatchesTest.tree(render(changes), "kafka-configmap.yaml"), "data");
+  private static Map<String, String> renderConfigMapData(String changes) {
+    return Trees.textsAt(PatchesTest.treeOfFile(render(changes), "kafka-configmap.yaml"), "data");
   }
 
   private static List<RenderedObject> render(String changes) {

@@ -34,14 +34,14 @@ class ProvisionRendererTest {
     for (RenderedObject object : objects) {
       int size = JsonWriter.write(object.tree()).getBytes(StandardCharsets.UTF_8).length;
       assertTrue(size < 256 * 1024, () -> object.fileName() + ": " + size);
-      if (Trees.at(object.tree(), "data") != null
-          && Trees.at(object.tree(), "data", "cluster.state") instanceof String state) {
+      if (Trees.valueAt(object.tree(), "data") != null
+          && Trees.valueAt(object.tree(), "data", "cluster.state") instanceof String state) {
         states.add(state);
       }
     }
-    assertEquals(ProvisionState.text(cluster), String.join("", states));
-    Object volume =
-        Trees.at(deployment("{" + topics + "}"), "spec", "template", "spec", "volumes", 0);
+    assertEquals(ProvisionState.renderDesiredState(cluster), String.join("", states));
+    Object volume = Trees.valueAt(
+        renderDeployment("{" + topics + "}"), "spec", "template", "spec", "volumes", 0);
     assertEquals(states.size(), Trees.listAt(volume, "projected", "sources").size());
   }
 
@@ -52,10 +52,11 @@ class ProvisionRendererTest {
    */
   @Test
   void topicChangeUpdatesProvisionerPodTemplate() {
-    Object week = deployment("{orders: {config: {retention.ms: 604800000}}}");
-    Object forever = deployment("{orders: {config: {retention.ms: -1}}}");
-    assertEquals(Trees.at(week, "metadata"), Trees.at(forever, "metadata"));
-    assertNotEquals(Trees.at(week, "spec", "template"), Trees.at(forever, "spec", "template"));
+    Object week = renderDeployment("{orders: {config: {retention.ms: 604800000}}}");
+    Object forever = renderDeployment("{orders: {config: {retention.ms: -1}}}");
+    assertEquals(Trees.valueAt(week, "metadata"), Trees.valueAt(forever, "metadata"));
+    assertNotEquals(
+        Trees.valueAt(week, "spec", "template"), Trees.valueAt(forever, "spec", "template"));
   }
 
   /** A ResourceQuota on {@code limits.cpu} rejects a pod if any container has no CPU limit. */
@@ -70,18 +71,18 @@ class ProvisionRendererTest {
     List<Object> limited = new ArrayList<>();
     for (RenderedObject object : Renderer.render(cluster, List.of(), new Findings())) {
       if (object.fileName().matches(".*-(statefulset|deployment)\\.yaml")) {
-        Map<?, ?> pod = (Map<?, ?>) Trees.at(object.tree(), "spec", "template", "spec");
+        Map<?, ?> pod = (Map<?, ?>) Trees.valueAt(object.tree(), "spec", "template", "spec");
         Stream.of("initContainers", "containers")
             .filter(pod::containsKey)
             .flatMap(kind -> Trees.listAt(pod, kind).stream())
-            .filter(container -> Trees.at(container, "resources", "limits", "cpu") != null)
-            .forEach(container -> limited.add(Trees.at(container, "name")));
+            .filter(container -> Trees.valueAt(container, "resources", "limits", "cpu") != null)
+            .forEach(container -> limited.add(Trees.valueAt(container, "name")));
       }
     }
     assertEquals(List.of("format", "kafka", "exporter", "provision", "idle", "mover"), limited);
   }
 
-  private static Object deployment(String topics) {
+  private static Object renderDeployment(String topics) {
     Cluster cluster = Clusters.smallest("spec: {topics: " + topics + "}");
     return Renderer.render(cluster, List.of(), new Findings()).stream()
         .filter(object -> object.fileName().equals("kafka-provision-deployment.yaml"))

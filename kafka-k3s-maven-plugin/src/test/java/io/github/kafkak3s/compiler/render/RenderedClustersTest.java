@@ -46,21 +46,24 @@ class RenderedClustersTest {
     Map<String, Map<String, Object>> objects = render(cluster);
     Map<String, Map<String, String>> pods = podLabels(cluster, objects);
     assertEquals(
-        pods(cluster, EVERY),
-        selected(pods, objects.get("orders-service.yaml"), "spec", "selector"));
+        podNamesOfPools(cluster, EVERY),
+        podsMatchingSelector(pods, objects.get("orders-service.yaml"), "spec", "selector"));
     assertEquals(
-        pods(cluster, pool -> pool.has(Role.BROKER)),
-        selected(pods, objects.get("orders-bootstrap-service.yaml"), "spec", "selector"));
+        podNamesOfPools(cluster, pool -> pool.has(Role.BROKER)),
+        podsMatchingSelector(
+            pods, objects.get("orders-bootstrap-service.yaml"), "spec", "selector"));
     Map<String, Object> policy = objects.get("orders-networkpolicy.yaml");
     assertEquals(
-        pods(cluster, EVERY), selected(pods, policy, "spec", "podSelector", "matchLabels"));
+        podNamesOfPools(cluster, EVERY),
+        podsMatchingSelector(pods, policy, "spec", "podSelector", "matchLabels"));
     assertEquals(
-        pods(cluster, EVERY),
-        selected(pods, policy, "spec", "ingress", 0, "from", 0, "podSelector", "matchLabels"));
+        podNamesOfPools(cluster, EVERY),
+        podsMatchingSelector(
+            pods, policy, "spec", "ingress", 0, "from", 0, "podSelector", "matchLabels"));
     for (Budget budget : cluster.budgets()) {
       assertEquals(
-          pods(cluster, pool -> budget.role().map(pool::has).orElse(true)),
-          selected(
+          podNamesOfPools(cluster, pool -> budget.role().map(pool::has).orElse(true)),
+          podsMatchingSelector(
               pods,
               objects.get(budget.name() + "-poddisruptionbudget.yaml"),
               "spec",
@@ -69,8 +72,9 @@ class RenderedClustersTest {
     }
     for (Pool pool : cluster.pools()) {
       assertEquals(
-          pods(cluster, pool::equals),
-          selected(pods, statefulSet(objects, pool), "spec", "selector", "matchLabels"));
+          podNamesOfPools(cluster, pool::equals),
+          podsMatchingSelector(
+              pods, statefulSet(objects, pool), "spec", "selector", "matchLabels"));
     }
   }
 
@@ -79,24 +83,25 @@ class RenderedClustersTest {
     Map<String, Map<String, Object>> objects = render(cluster);
     Map<String, Map<String, String>> pods = podLabels(cluster, objects);
     for (Pool pool : cluster.pools()) {
-      Object affinity = Trees.at(
+      Object affinity = Trees.valueAt(
           statefulSet(objects, pool), "spec", "template", "spec", "affinity", "podAntiAffinity");
       Set<Set<String>> apart = new HashSet<>();
       List<?> terms = switch (pool.spec().value(PoolSpec.SPREAD)) {
         case REQUIRED -> Trees.listAt(affinity, "requiredDuringSchedulingIgnoredDuringExecution");
         case PREFERRED ->
           Trees.listAt(affinity, "preferredDuringSchedulingIgnoredDuringExecution").stream()
-              .map(term -> Trees.at(term, "podAffinityTerm"))
+              .map(term -> Trees.valueAt(term, "podAffinityTerm"))
               .toList();
         case NONE -> List.of();
       };
       for (Object term : terms) {
-        assertEquals("kubernetes.io/hostname", Trees.at(term, "topologyKey"));
-        apart.add(selected(pods, term, "labelSelector", "matchLabels"));
+        assertEquals("kubernetes.io/hostname", Trees.valueAt(term, "topologyKey"));
+        apart.add(podsMatchingSelector(pods, term, "labelSelector", "matchLabels"));
       }
       Set<Set<String>> intended = new HashSet<>();
       if (pool.spec().value(PoolSpec.SPREAD) != PoolSpec.Spread.NONE) {
-        pool.roles().forEach(role -> intended.add(pods(cluster, other -> other.has(role))));
+        pool.roles()
+            .forEach(role -> intended.add(podNamesOfPools(cluster, other -> other.has(role))));
       }
       assertEquals(union(intended), union(apart));
       assertEquals(apart.size(), terms.size(), "two terms select the same pods");
@@ -111,7 +116,7 @@ class RenderedClustersTest {
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
   void selectorsUseOnlyGeneratedLabels(@ForAll("clusters") Cluster cluster) {
     for (Map<String, Object> object : render(cluster).values()) {
-      selectors(object)
+      collectSelectors(object)
           .forEach(selector -> assertTrue(
               selector.keySet().stream().allMatch(key -> key.startsWith("kafka-k3s/")),
               selector.toString()));
@@ -119,7 +124,7 @@ class RenderedClustersTest {
           Trees.textsAt(object, "metadata", "labels").get("team").equals("shop"),
           "the user's label");
       for (Object claim : Trees.listAt(object, "spec", "volumeClaimTemplates")) {
-        assertEquals(Set.of("name"), ((Map<?, ?>) Trees.at(claim, "metadata")).keySet());
+        assertEquals(Set.of("name"), ((Map<?, ?>) Trees.valueAt(claim, "metadata")).keySet());
       }
       assertFalse(
           Trees.textsAt(object, "spec", "template", "metadata", "labels").containsKey("team"));
@@ -131,13 +136,13 @@ class RenderedClustersTest {
     Map<String, Map<String, Object>> objects = render(cluster);
     for (Pool pool : cluster.pools()) {
       Object container =
-          Trees.at(statefulSet(objects, pool), "spec", "template", "spec", "containers", 0);
+          Trees.valueAt(statefulSet(objects, pool), "spec", "template", "spec", "containers", 0);
       Map<String, Object> ports = new LinkedHashMap<>();
       for (Object port : Trees.listAt(container, "ports")) {
-        String name = (String) Trees.at(port, "name");
+        String name = (String) Trees.valueAt(port, "name");
         assertTrue(name.length() <= 15, name);
-        assertEquals("TCP", Trees.at(port, "protocol"));
-        assertEquals(null, ports.put(name, Trees.at(port, "containerPort")), name);
+        assertEquals("TCP", Trees.valueAt(port, "protocol"));
+        assertEquals(null, ports.put(name, Trees.valueAt(port, "containerPort")), name);
       }
       Map<String, Object> opened = new LinkedHashMap<>();
       cluster
@@ -148,13 +153,14 @@ class RenderedClustersTest {
       boolean waits = pool.has(Role.BROKER) && cluster.brokers().size() > 1;
       for (String probe : List.of("startupProbe", "readinessProbe", "livenessProbe")) {
         boolean isScript = waits && probe.equals("readinessProbe");
-        assertEquals(isScript ? null : probed, Trees.at(container, probe, "tcpSocket", "port"));
+        assertEquals(
+            isScript ? null : probed, Trees.valueAt(container, probe, "tcpSocket", "port"));
       }
     }
     assertEquals(
         cluster.listeners().stream().map(Listener::portName).toList(),
         Trees.listAt(objects.get("orders-service.yaml"), "spec", "ports").stream()
-            .map(port -> Trees.at(port, "targetPort"))
+            .map(port -> Trees.valueAt(port, "targetPort"))
             .toList());
   }
 
@@ -163,18 +169,18 @@ class RenderedClustersTest {
     Map<String, Map<String, Object>> objects = render(cluster);
     for (Pool pool : cluster.pools()) {
       Map<String, Object> set = statefulSet(objects, pool);
-      Object pod = Trees.at(set, "spec", "template", "spec");
+      Object pod = Trees.valueAt(set, "spec", "template", "spec");
       Set<Object> volumes = new HashSet<>(names(Trees.listAt(pod, "volumes")));
       for (Object claim : Trees.listAt(set, "spec", "volumeClaimTemplates")) {
-        assertTrue(volumes.add(Trees.at(claim, "metadata", "name")));
+        assertTrue(volumes.add(Trees.valueAt(claim, "metadata", "name")));
       }
       List<Object> containers = new ArrayList<>(Trees.listAt(pod, "initContainers"));
       containers.addAll(Trees.listAt(pod, "containers"));
       for (Object container : containers) {
         List<Object> paths = new ArrayList<>();
         for (Object mount : Trees.listAt(container, "volumeMounts")) {
-          assertTrue(volumes.contains(Trees.at(mount, "name")), mount.toString());
-          paths.add(Trees.at(mount, "mountPath"));
+          assertTrue(volumes.contains(Trees.valueAt(mount, "name")), mount.toString());
+          paths.add(Trees.valueAt(mount, "mountPath"));
         }
         assertEquals(paths.size(), new HashSet<>(paths).size(), paths.toString());
         for (String directory : pool.nodes().get(0).options().get("log.dirs").split(",")) {
@@ -182,18 +188,19 @@ class RenderedClustersTest {
         }
       }
       Map<String, Object> map = objects.get(pool.objectName() + "-configmap.yaml");
-      Object config = Trees.at(pod, "volumes", 0);
+      Object config = Trees.valueAt(pod, "volumes", 0);
       if (ProgramRenderer.needsNodeJar(cluster, pool)) {
         assertEquals(
-            Trees.at(objects.get("orders-node.jar-configmap.yaml"), "metadata", "name"),
-            Trees.at(config, "projected", "sources", 1, "configMap", "name"));
-        config = Trees.at(config, "projected", "sources", 0);
+            Trees.valueAt(objects.get("orders-node.jar-configmap.yaml"), "metadata", "name"),
+            Trees.valueAt(config, "projected", "sources", 1, "configMap", "name"));
+        config = Trees.valueAt(config, "projected", "sources", 0);
       }
-      assertEquals(Trees.at(map, "metadata", "name"), Trees.at(config, "configMap", "name"));
-      String named = (String) Trees.at(pod, "containers", 0, "args", 0);
+      assertEquals(
+          Trees.valueAt(map, "metadata", "name"), Trees.valueAt(config, "configMap", "name"));
+      String named = (String) Trees.valueAt(pod, "containers", 0, "args", 0);
       for (ClusterNode node : pool.nodes()) {
         String key = named.replace("$(POD_NAME)", node.podName()).replace("/etc/kafka-k3s/", "");
-        String text = (String) Trees.at(map, "data", key);
+        String text = (String) Trees.valueAt(map, "data", key);
         assertTrue(text.contains("\nnode.id=" + node.id() + "\n"), text);
       }
     }
@@ -210,12 +217,12 @@ class RenderedClustersTest {
       assertTrue(fileNames.add(object.fileName()), object.fileName());
       assertTrue(object.fileName().matches("[a-z0-9.-]+\\.yaml"), object.fileName());
       String kind = (String) object.tree().get("kind");
-      assertTrue(identities.add(kind + Trees.at(object.tree(), "metadata", "name")));
+      assertTrue(identities.add(kind + Trees.valueAt(object.tree(), "metadata", "name")));
       assertEquals(
           kind.equals("Namespace") ? null : "kafka",
-          Trees.at(object.tree(), "metadata", "namespace"));
+          Trees.valueAt(object.tree(), "metadata", "namespace"));
       String text = YamlWriter.write(CanonicalOrder.of(object.tree()));
-      assertEquals(text, YamlWriter.write(Trees.tree(text)), "the YAML round-trips");
+      assertEquals(text, YamlWriter.write(Trees.parseYaml(text)), "the YAML round-trips");
       assertNoQuantityIsANumber(object.tree());
     }
     assertEquals(cluster.createNamespace(), fileNames.contains("orders-namespace.yaml"));
@@ -241,12 +248,12 @@ class RenderedClustersTest {
     }
   }
 
-  private static List<Map<String, String>> selectors(Object tree) {
+  private static List<Map<String, String>> collectSelectors(Object tree) {
     List<Map<String, String>> found = new ArrayList<>();
     if (tree instanceof Map<?, ?> map) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        boolean plain =
-            entry.getKey().equals("selector") && Trees.at(entry.getValue(), "matchLabels") == null;
+        boolean plain = entry.getKey().equals("selector")
+            && Trees.valueAt(entry.getValue(), "matchLabels") == null;
         // Skip namespace selectors, because they use a built-in Kubernetes label instead of a
         // generated label.
         boolean ofPods = !entry.getKey().equals("namespaceSelector");
@@ -255,11 +262,11 @@ class RenderedClustersTest {
         } else if (entry.getKey().equals("matchLabels")) {
           found.add(Trees.textsAt(entry.getValue()));
         } else if (ofPods) {
-          found.addAll(selectors(entry.getValue()));
+          found.addAll(collectSelectors(entry.getValue()));
         }
       }
     } else if (tree instanceof Collection<?> items) {
-      items.forEach(item -> found.addAll(selectors(item)));
+      items.forEach(item -> found.addAll(collectSelectors(item)));
     }
     return found;
   }
@@ -284,26 +291,26 @@ class RenderedClustersTest {
     Map<String, Map<String, String>> labels = new TreeMap<>();
     for (Pool pool : cluster.pools()) {
       Map<String, Object> set = statefulSet(objects, pool);
-      int replicas = (Integer) Trees.at(set, "spec", "replicas");
+      int replicas = (Integer) Trees.valueAt(set, "spec", "replicas");
       for (int i = 0; i < replicas; i++) {
         labels.put(
             pool.objectName() + "-" + i,
             Trees.textsAt(set, "spec", "template", "metadata", "labels"));
       }
     }
-    labels.put("a job of the cluster", Labels.common(cluster));
+    labels.put("a job of the cluster", Labels.commonLabels(cluster));
     labels.put("a node of another", Map.of("kafka-k3s/cluster", "x", "kafka-k3s/node", "true"));
     return labels;
   }
 
-  private static Set<String> pods(Cluster cluster, Predicate<Pool> which) {
+  private static Set<String> podNamesOfPools(Cluster cluster, Predicate<Pool> which) {
     return cluster.pools().stream()
         .filter(which)
         .flatMap(pool -> pool.nodes().stream().map(ClusterNode::podName))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Set<String> selected(
+  private static Set<String> podsMatchingSelector(
       Map<String, Map<String, String>> pods, Object tree, Object... steps) {
     Map<String, String> selector = Trees.textsAt(tree, steps);
     assertFalse(selector.isEmpty(), "an empty selector selects everything");
@@ -314,7 +321,7 @@ class RenderedClustersTest {
   }
 
   private static List<Object> names(List<?> items) {
-    return items.stream().map(item -> Trees.at(item, "name")).toList();
+    return items.stream().map(item -> Trees.valueAt(item, "name")).toList();
   }
 
   /** Generates random clusters, discarding invalid combinations such as having no controller. */
@@ -362,7 +369,7 @@ class RenderedClustersTest {
             String name = i == 0 ? "orders" : "p" + i;
             text.append("    " + name + ": " + each.get(i) + i * 100 + "}\n");
           }
-          return Clusters.find(text.toString());
+          return Clusters.tryResolveMinimalCluster(text.toString());
         })
         .filter(Optional::isPresent)
         .map(Optional::get);

@@ -37,17 +37,18 @@ class SchemaTest {
   @BeforeEach
   void needsSchemas() {
     assumeTrue(
-        Files.isDirectory(folder().resolve("k8s-1.36")), "-Dkafka-k3s.schemas names no folder");
+        Files.isDirectory(schemaDirectory().resolve("k8s-1.36")),
+        "-Dkafka-k3s.schemas names no folder");
   }
 
   @ParameterizedTest
   @MethodSource("io.github.kafkak3s.lab.LabBundles#everyBundle")
   void acceptsEveryGeneratedManifest(Path bundle) throws Exception {
     for (Manifest manifest : Manifest.of(bundle)) {
-      for (Path release : releases()) {
+      for (Path release : listReleaseDirectories()) {
         assertEquals(
             List.of(),
-            problems(release, manifest, manifest.text()),
+            validateManifest(release, manifest, manifest.text()),
             release + " " + manifest.path());
       }
     }
@@ -56,22 +57,22 @@ class SchemaTest {
   @Test
   void rejectsDeeplyNestedUnknownField() throws Exception {
     Manifest statefulSet = Manifest.of(LabBundles.bundle("three-combined")).stream()
-        .filter(manifest -> manifest.is("StatefulSet"))
+        .filter(manifest -> manifest.hasKind("StatefulSet"))
         .findFirst()
         .orElseThrow();
     String broken = statefulSet.text().replace("fieldPath:", "fieldpath:");
     assertNotEquals(statefulSet.text(), broken);
-    for (Path release : releases()) {
-      assertFalse(problems(release, statefulSet, broken).isEmpty(), release.toString());
+    for (Path release : listReleaseDirectories()) {
+      assertFalse(validateManifest(release, statefulSet, broken).isEmpty(), release.toString());
     }
   }
 
-  private static Path folder() {
+  private static Path schemaDirectory() {
     return Path.of(System.getProperty("kafka-k3s.schemas", "no-folder-given"));
   }
 
-  private static List<Path> releases() throws IOException {
-    try (Stream<Path> folders = Files.list(folder())) {
+  private static List<Path> listReleaseDirectories() throws IOException {
+    try (Stream<Path> folders = Files.list(schemaDirectory())) {
       List<Path> releases = folders
           .filter(path -> path.getFileName().toString().startsWith("k8s-"))
           .sorted()
@@ -81,14 +82,14 @@ class SchemaTest {
     }
   }
 
-  private static List<String> problems(Path release, Manifest manifest, String text)
+  private static List<String> validateManifest(Path release, Manifest manifest, String text)
       throws IOException {
     String apiVersion = manifest.root().textAt("apiVersion");
     String group = apiVersion.contains("/") ? apiVersion : "core/" + apiVersion;
     String kind = manifest.root().textAt("kind").toLowerCase(Locale.ROOT);
     String name = group.replace('/', '_') + "_" + kind + ".json";
     Path ofRelease = release.resolve(name);
-    Path file = Files.exists(ofRelease) ? ofRelease : folder().resolve(name);
+    Path file = Files.exists(ofRelease) ? ofRelease : schemaDirectory().resolve(name);
     Schema schema = REGISTRY.getSchema(Files.readString(file), InputFormat.JSON);
     return schema.validate(text, InputFormat.YAML).stream()
         .map(Object::toString)

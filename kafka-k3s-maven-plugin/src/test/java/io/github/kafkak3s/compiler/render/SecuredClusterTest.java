@@ -41,11 +41,12 @@ public class SecuredClusterTest {
       cluster.provision();
       assertAccessControl(cluster);
       Path totals = cluster.client("orders-user-totals");
-      assertEquals(5, cluster.as(totals).produce("totals-app-sum-changelog", 5));
-      assertEquals(5, cluster.as(totals).consume("totals-app-sum-changelog", "totals-app", 5));
+      assertEquals(5, cluster.connectAs(totals).produce("totals-app-sum-changelog", 5));
+      assertEquals(
+          5, cluster.connectAs(totals).consume("totals-app-sum-changelog", "totals-app", 5));
       assertRefused("TopicAuthorization", cluster, totals, "produce", "orders.placed", "1");
       String list = Runbook.of("docs/kafka-tools.md")
-          .block("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
+          .findBlock("--command-config", "kafka-0.kafka.kafka", "orders-0.orders.orders");
       String topics = cluster.kubectl().run(list);
       assertTrue(topics.contains("orders.placed"), topics);
     }
@@ -64,7 +65,7 @@ public class SecuredClusterTest {
       cluster.change(ONE_NODE + "    audit: {writes: [orders.audit]}\n");
       cluster.provision();
       Path audit = cluster.client("orders-user-audit");
-      assertEquals(5, cluster.as(audit).produce("orders.audit", 5));
+      assertEquals(5, cluster.connectAs(audit).produce("orders.audit", 5));
       assertAccessControl(cluster);
     }
   }
@@ -74,8 +75,8 @@ public class SecuredClusterTest {
     String topic = "orders.placed";
     Path shop = cluster.client("orders-user-shop");
     Path billing = cluster.client("orders-user-billing");
-    assertEquals(5, cluster.as(shop).produce(topic, 5));
-    assertEquals(5, cluster.as(billing).consume(topic, "billing", 5));
+    assertEquals(5, cluster.connectAs(shop).produce(topic, 5));
+    assertEquals(5, cluster.connectAs(billing).consume(topic, "billing", 5));
 
     assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
     // A user without any write permission cannot obtain a producer ID.
@@ -90,13 +91,13 @@ public class SecuredClusterTest {
   /** Asserts that the internal listener accepts only certificates signed by the cluster's CA. */
   static void assertOnlyOwnCertificates(EmittedCluster cluster, String name, String topic)
       throws Exception {
-    cluster.as(cluster.certified(name, 9094, false)).describeTopic(topic);
-    assertRefused("Ssl", cluster, cluster.certified(name, 9094, true), "reach", topic);
+    cluster.connectAs(cluster.clientWithCertificate(name, 9094, false)).describeTopic(topic);
+    assertRefused("Ssl", cluster, cluster.clientWithCertificate(name, 9094, true), "reach", topic);
   }
 
   static void assertRefused(String words, EmittedCluster cluster, Path client, String... request)
       throws Exception {
-    String refusal = cluster.as(client).expectFailure(request);
+    String refusal = cluster.connectAs(client).expectFailure(request);
     assertTrue(refusal.contains(words), () -> words + " expected: " + refusal);
   }
 }

@@ -37,7 +37,7 @@ class StoppedClusterTest {
   @Test
   void keepsRecordsAcrossFullStop() throws Exception {
     ManifestModel bundle =
-        LocalBundles.loadModel(GoldenBundles.deploy("stopped").resolve("dev"));
+        LocalBundles.loadModel(GoldenBundles.compileToDirectory("stopped").resolve("dev"));
     assertTrue(bundle.workloads().stream().map(Workload::object).allMatch(Workload::isStopped));
     LocalSettings settings =
         new LocalSettings(run, Addressing.OWN_ADDRESSES, Optional.empty(), false);
@@ -48,7 +48,7 @@ class StoppedClusterTest {
         settings)) {
       assertEquals(3, cluster.pods().size(), "a stopped cluster is tried as it will run");
       LocalBundles.startAndAwaitReady(cluster);
-      try (LabClient client = client(cluster)) {
+      try (LabClient client = connectClient(cluster)) {
         client.createTopic("orders", 12, 3);
         assertEquals(RECORDS, client.produce("orders", RECORDS));
         assertEquals(RECORDS, client.consume("orders", "readers", RECORDS));
@@ -65,14 +65,14 @@ class StoppedClusterTest {
         pod.kill();
       }
       LocalBundles.startAndAwaitReady(cluster);
-      try (LabClient client = client(cluster)) {
+      try (LabClient client = connectClient(cluster)) {
         assertEquals(RECORDS, client.consume("orders", "others", RECORDS));
         assertEquals(RECORDS, client.produce("orders", RECORDS));
       }
     }
   }
 
-  private LabClient client(LocalCluster cluster) throws Exception {
+  private LabClient connectClient(LocalCluster cluster) throws Exception {
     Path log = run.resolve("client.log");
     LabClient client = new LabClient(
         cluster.startChild(

@@ -42,15 +42,15 @@ class TakenOverConsequences {
   private static void assertReusesVolumes(String release, boolean isDynamic, String logDir)
       throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> old = fill(nodes, isDynamic, logDir);
+      List<BareNode> old = populateOldCluster(nodes, isDynamic, logDir);
       // Voters use the addresses stored on their disks until they register new addresses.
       List<String> known = isDynamic ? List.of("kafka-0", "kafka-1", "kafka-2") : List.of();
       try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml(release, logDir), known)) {
         for (int id = 0; id < 3; id++) {
-          Files.move(volume(nodes, id), cluster.volume(pod(id)));
+          Files.move(volumePathOf(nodes, id), cluster.volume(podNameOf(id)));
         }
         cluster.boot();
-        LabClient client = cluster.as(cluster.plainClient(9092));
+        LabClient client = cluster.connectAs(cluster.plainClient(9092));
         client.setTimeoutSeconds(150);
         client.awaitQuorum(3, 3);
         assertEquals(BareNodes.CLUSTER_ID, client.clusterId());
@@ -63,7 +63,7 @@ class TakenOverConsequences {
             "the group resumes from its committed offset");
         BareNode.stop(cluster.pods().values());
         for (int id = 0; id < 3; id++) {
-          Files.move(cluster.volume(pod(id)), volume(nodes, id));
+          Files.move(cluster.volume(podNameOf(id)), volumePathOf(nodes, id));
         }
       }
       if (isDynamic) {
@@ -87,14 +87,14 @@ class TakenOverConsequences {
   @Reproduces("KK0016")
   void newClusterDeletesOldRecords(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> old = fill(nodes, false, "data");
+      List<BareNode> old = populateOldCluster(nodes, false, "data");
       for (int id = 0; id < 3; id++) {
         Path metadata = old.get(id).disk().resolve("__cluster_metadata-0");
         Files.move(metadata, nodes.root().resolve("lost-" + id));
         assertTrue(hasRecords(old.get(id)));
         old.get(id).start();
       }
-      nodes.client(0, 1, 2).awaitQuorum(3, 3);
+      nodes.startClient(0, 1, 2).awaitQuorum(3, 3);
       for (BareNode node : old) {
         node.awaitLog("stray");
         assertFalse(hasRecords(node));
@@ -108,15 +108,15 @@ class TakenOverConsequences {
   }
 
   /** Starts three nodes, produces and consumes 100 records, and stops the nodes. */
-  private static List<BareNode> fill(BareNodes nodes, boolean isDynamic, String logDir)
-      throws Exception {
+  private static List<BareNode> populateOldCluster(
+      BareNodes nodes, boolean isDynamic, String logDir) throws Exception {
     List<BareNode> old = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
       BareOptions options = nodes
-          .combined(id, 0, 1, 2)
+          .combinedNodeConfig(id, 0, 1, 2)
           .with(
               "log.dirs",
-              volume(nodes, id)
+              volumePathOf(nodes, id)
                   .resolve(logDir.replace("<id>", Integer.toString(id)))
                   .toString())
           .with("default.replication.factor", "3");
@@ -128,7 +128,7 @@ class TakenOverConsequences {
                 "advertised.listeners",
                 options.get("advertised.listeners") + ",CONTROLLER://kafka-" + id + ":9093");
       }
-      old.add(nodes.node(id, options));
+      old.add(nodes.createNode(id, options));
     }
     String voters = String.join(
         ",",
@@ -173,16 +173,16 @@ class TakenOverConsequences {
    * Returns a client with a long timeout, since controllers are slow to reconnect at new addresses.
    */
   private static LabClient clientWithLongTimeout(BareNodes nodes) throws Exception {
-    LabClient client = nodes.client(0, 1, 2);
+    LabClient client = nodes.startClient(0, 1, 2);
     client.setTimeoutSeconds(150);
     return client;
   }
 
-  private static String pod(int id) {
+  private static String podNameOf(int id) {
     return "shop-kafka-controller-" + id;
   }
 
-  private static Path volume(BareNodes nodes, int id) {
+  private static Path volumePathOf(BareNodes nodes, int id) {
     return nodes.root().resolve("volume-" + id);
   }
 }

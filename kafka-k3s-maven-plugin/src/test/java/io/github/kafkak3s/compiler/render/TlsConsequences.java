@@ -43,7 +43,7 @@ public class TlsConsequences {
       """;
 
   private static void assertNothingLost(LiveTraffic traffic) {
-    Traffic seen = traffic.end();
+    Traffic seen = traffic.stopAndVerify();
     assertTrue(seen.acknowledged() > 0, seen::toString);
     assertEquals(seen.sent(), seen.acknowledged(), seen::toString);
     assertEquals(0, seen.lost(), seen::toString);
@@ -53,17 +53,17 @@ public class TlsConsequences {
    * Simulates a GitOps sync, running the provisioner during the rolling update. Prints the longest
    * write pause.
    */
-  private static void update(
+  private static void applyChangeAndRoll(
       EmittedCluster cluster, String what, String kafkaYaml, LiveTraffic... traffic)
       throws Exception {
     cluster.change(kafkaYaml);
     CompletableFuture<Void> job = CompletableFuture.runAsync(cluster::provision);
-    roll(cluster, what, traffic);
+    performRollingUpdate(cluster, what, traffic);
     job.join();
   }
 
-  private static void roll(EmittedCluster cluster, String what, LiveTraffic... traffic)
-      throws Exception {
+  private static void performRollingUpdate(
+      EmittedCluster cluster, String what, LiveTraffic... traffic) throws Exception {
     long pause = cluster.roll(traffic);
     System.out.println(what + ": writes paused for at most " + pause + " ms");
   }
@@ -74,16 +74,16 @@ public class TlsConsequences {
     try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
       cluster.boot();
       LiveTraffic plain = cluster.write("plain", cluster.plainClient(9092));
-      update(cluster, "to used", USED.formatted(release) + LOGIN, plain);
+      applyChangeAndRoll(cluster, "to used", USED.formatted(release) + LOGIN, plain);
       LiveTraffic secured = cluster.write("secured", cluster.client("kafka-user-ops"));
-      update(cluster, "to open", OPEN.formatted(release) + LOGIN, plain, secured);
+      applyChangeAndRoll(cluster, "to open", OPEN.formatted(release) + LOGIN, plain, secured);
       assertNothingLost(plain);
-      update(cluster, "to closed", TLS.formatted(release) + LOGIN, secured);
-      update(cluster, "back to open", OPEN.formatted(release) + LOGIN, secured);
+      applyChangeAndRoll(cluster, "to closed", TLS.formatted(release) + LOGIN, secured);
+      applyChangeAndRoll(cluster, "back to open", OPEN.formatted(release) + LOGIN, secured);
       plain = cluster.write("again", cluster.plainClient(9092));
-      update(cluster, "back to used", USED.formatted(release) + LOGIN, plain, secured);
+      applyChangeAndRoll(cluster, "back to used", USED.formatted(release) + LOGIN, plain, secured);
       assertNothingLost(secured);
-      update(cluster, "back to plaintext", plaintext, plain);
+      applyChangeAndRoll(cluster, "back to plaintext", plaintext, plain);
       assertNothingLost(plain);
     }
   }
@@ -123,12 +123,12 @@ public class TlsConsequences {
     try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
       cluster.boot();
       LiveTraffic open = cluster.write("open", cluster.client("kafka-client"));
-      update(cluster, "logins beside", tls + LOGIN + "  listeners:\n" + both, open);
+      applyChangeAndRoll(cluster, "logins beside", tls + LOGIN + "  listeners:\n" + both, open);
       LiveTraffic known = cluster.write("known", cluster.client("kafka-user-ops"));
       assertNothingLost(open);
       // Also renew the certificate, as may happen during any update.
       cluster.renew();
-      update(cluster, "logins alone", tls + LOGIN + "  listeners:\n" + login, known);
+      applyChangeAndRoll(cluster, "logins alone", tls + LOGIN + "  listeners:\n" + login, known);
       assertNothingLost(known);
       assertRefused("Timeout", cluster, cluster.client("kafka-client"), "reach", "open");
     }
@@ -140,29 +140,30 @@ public class TlsConsequences {
     try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
       cluster.boot();
       Authority old = cluster.authority();
-      Authority next = old.another();
-      LiveTraffic traffic = cluster.write("orders", cluster.trusting(9095, old, next));
-      cluster.certify(next, next);
+      Authority next = old.createUnrelatedCaWithSameName();
+      LiveTraffic traffic = cluster.write("orders", cluster.clientTrusting(9095, old, next));
+      cluster.installCertificate(next, next);
       assertUpdatedNodeIsIsolated(cluster);
       for (Authority signer : List.of(old, next)) {
-        cluster.certify(signer, old, next);
-        roll(cluster, "both authorities are trusted", traffic);
+        cluster.installCertificate(signer, old, next);
+        performRollingUpdate(cluster, "both authorities are trusted", traffic);
       }
-      cluster.certify(next, next);
-      roll(cluster, "the new one alone", traffic);
+      cluster.installCertificate(next, next);
+      performRollingUpdate(cluster, "the new one alone", traffic);
       assertNothingLost(traffic);
     }
   }
 
-  private static String golden(String name, String release) throws Exception {
+  private static String readGoldenKafkaYaml(String name, String release) throws Exception {
     return Files.readString(
-            CaseFiles.group(GoldenBundles.GROUP).resolve(name).resolve("kafka.yaml"))
+            CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve(name).resolve("kafka.yaml"))
         .replace(LabBundles.RELEASE, release);
   }
 
   @Reproduces({})
   void goldenBundleGrantsDeclaredAccess(String release) throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(release, golden("secured", release))) {
+    try (EmittedCluster cluster =
+        EmittedCluster.of(release, readGoldenKafkaYaml("secured", release))) {
       cluster.boot();
       cluster.provision();
       SecuredClusterTest.assertAccessControl(cluster);
@@ -171,19 +172,25 @@ public class TlsConsequences {
 
   @Reproduces({})
   void authenticatesUsersByCertManagerCertificates(String release) throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.of(release, golden("cert-manager", release))) {
+    try (EmittedCluster cluster =
+        EmittedCluster.of(release, readGoldenKafkaYaml("cert-manager", release))) {
       cluster.boot();
       cluster.provision();
-      cluster.as(cluster.certified("events", 9094, false)).createTopic("orders");
-      assertEquals(5, cluster.as(cluster.certified("shop", 9095, false)).produce("orders", 5));
+      cluster.connectAs(cluster.clientWithCertificate("events", 9094, false)).createTopic("orders");
+      assertEquals(
+          5,
+          cluster
+              .connectAs(cluster.clientWithCertificate("shop", 9095, false))
+              .produce("orders", 5));
       assertRefused(
           "TopicAuthorization",
           cluster,
-          cluster.certified("others", 9095, false),
+          cluster.clientWithCertificate("others", 9095, false),
           "produce",
           "orders",
           "1");
-      assertRefused("Ssl", cluster, cluster.certified("shop", 9095, true), "reach", "orders");
+      assertRefused(
+          "Ssl", cluster, cluster.clientWithCertificate("shop", 9095, true), "reach", "orders");
       assertOnlyOwnCertificates(cluster, "events", "orders");
     }
   }

@@ -46,13 +46,13 @@ class TokenConsequences {
       String topic = "orders.placed";
       Path shop = cluster.client("orders-user-shop", "client-oauth.properties");
       Path billing = cluster.client("orders-user-billing");
-      assertEquals(5, cluster.as(shop).produce(topic, 5));
-      assertEquals(5, cluster.as(billing).consume(topic, "billing", 5), "with its password");
+      assertEquals(5, cluster.connectAs(shop).produce(topic, 5));
+      assertEquals(5, cluster.connectAs(billing).consume(topic, "billing", 5), "with its password");
       assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
 
       String user = "orders-user-shop";
       Path token = cluster.clientWithToken(user, issuer.token("shop", "kafka", 60));
-      assertEquals(5, cluster.as(token).produce(topic, 5));
+      assertEquals(5, cluster.connectAs(token).produce(topic, 5));
       Path stranger = cluster.clientWithToken(user, issuer.token("stranger", "kafka", 60));
       assertRefused("TopicAuthorization", cluster, stranger, "produce", topic, "1");
       Path other = cluster.clientWithToken(user, issuer.token("shop", "other", 60));

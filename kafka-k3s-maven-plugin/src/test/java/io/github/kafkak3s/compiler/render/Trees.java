@@ -18,15 +18,15 @@ final class Trees {
   private Trees() {}
 
   /** Parses YAML, typing plain scalars as JSON does. */
-  static Object tree(String yaml) {
+  static Object parseYaml(String yaml) {
     Findings findings = new Findings();
     YamlNode node = YamlReader.readOne("test.yaml", yaml, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
-    return plain(node);
+    return toTree(node);
   }
 
   /** Returns the value at a path of keys and indexes, or null. */
-  static Object at(Object tree, Object... steps) {
+  static Object valueAt(Object tree, Object... steps) {
     Object value = tree;
     for (Object step : steps) {
       if (value instanceof Map<?, ?> map) {
@@ -42,27 +42,27 @@ final class Trees {
 
   /** Returns the list at a path, or an empty list. */
   static List<?> listAt(Object tree, Object... steps) {
-    return at(tree, steps) instanceof List<?> list ? list : List.of();
+    return valueAt(tree, steps) instanceof List<?> list ? list : List.of();
   }
 
   /** Returns the string map at a path, such as labels. */
   static Map<String, String> textsAt(Object tree, Object... steps) {
     Map<String, String> texts = new LinkedHashMap<>();
-    if (at(tree, steps) instanceof Map<?, ?> map) {
+    if (valueAt(tree, steps) instanceof Map<?, ?> map) {
       map.forEach((key, value) -> texts.put((String) key, (String) value));
     }
     return texts;
   }
 
-  private static Object plain(YamlNode node) {
+  private static Object toTree(YamlNode node) {
     if (node instanceof YamlMap map) {
       Map<String, Object> tree = new LinkedHashMap<>();
-      map.entries().forEach(entry -> tree.put(entry.name(), plain(entry.value())));
+      map.entries().forEach(entry -> tree.put(entry.name(), toTree(entry.value())));
       return tree;
     }
     if (node instanceof YamlList list) {
       List<Object> tree = new ArrayList<>();
-      list.items().forEach(item -> tree.add(plain(item)));
+      list.items().forEach(item -> tree.add(toTree(item)));
       return tree;
     }
     YamlScalar scalar = (YamlScalar) node;

@@ -38,47 +38,50 @@ class CertManagerSecretsTest {
   void secretInAnotherNamespaceHasSameKeysAsWithoutCertManager(@TempDir Path other)
       throws Exception {
     String ca = writeCa();
-    assertFalse(complete(TLS, SCRAM, USERS, EXTERNAL).lacksCa());
-    complete(other, SecuredCluster.with("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL));
+    assertFalse(generateSecrets(TLS, SCRAM, USERS, EXTERNAL).lacksCa());
+    generateSecrets(
+        other, SecuredCluster.withSpecFields("tls: {secret: orders-tls}", SCRAM, USERS, EXTERNAL));
     String secret = read("web_" + SHOP);
     assertEquals(
-        SecretManifest.keys(Files.readString(other.resolve(SHOP))), SecretManifest.keys(secret));
-    assertEquals(ca, SecretManifest.client(secret).get("ssl.truststore.certificates"));
+        SecretManifest.readKeys(Files.readString(other.resolve(SHOP))),
+        SecretManifest.readKeys(secret));
+    assertEquals(
+        ca, SecretManifest.readClientProperties(secret).get("ssl.truststore.certificates"));
     assertFalse(secret.contains("/etc/"), secret);
   }
 
   @Test
   void unauthenticatedClientGetsCa() throws Exception {
     String ca = writeCa();
-    complete(TLS);
+    generateSecrets(TLS);
     assertEquals(Optional.of(ca), SecretManifest.read(read("orders-client.yaml"), "ca.crt"));
   }
 
   @Test
   void addsAndReplacesCaButKeepsPassword() throws Exception {
-    assertTrue(complete(TLS, SCRAM, USERS).lacksCa());
+    assertTrue(generateSecrets(TLS, SCRAM, USERS).lacksCa());
     Optional<String> password = SecretManifest.read(read(SHOP), "password");
     for (int rotation = 0; rotation < 2; rotation++) {
       String ca = writeCa();
       assertEquals(
           List.of("orders-user-shop", "web_orders-user-shop"),
-          complete(TLS, SCRAM, USERS).written());
+          generateSecrets(TLS, SCRAM, USERS).written());
       assertEquals(Optional.of(ca), SecretManifest.read(read("web_" + SHOP), "ca.crt"));
       assertEquals(password, SecretManifest.read(read(SHOP), "password"));
-      assertEquals(List.of(), complete(TLS, SCRAM, USERS).written());
+      assertEquals(List.of(), generateSecrets(TLS, SCRAM, USERS).written());
     }
   }
 
   @Test
   void takesCaFromFetchedBrokerSecret() throws Exception {
-    String ca = Identity.pem(Authority.lasting("orders").certificate());
+    String ca = Identity.toPem(Authority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("from_cluster.yaml"), """
         kind: Secret
         metadata: {name: orders-tls}
         data: {ca.crt: %s}
         """.formatted(
             Base64.getEncoder().encodeToString(ca.getBytes(UTF_8))));
-    complete(TLS, SCRAM, USERS);
+    generateSecrets(TLS, SCRAM, USERS);
     assertEquals(Optional.of(ca), SecretManifest.read(read(SHOP), "ca.crt"));
     assertFalse(Files.exists(directory.resolve("orders-tls.yaml")));
   }
@@ -89,7 +92,7 @@ class CertManagerSecretsTest {
         "kind: Secret\nstringData: {password: 'ENC[a]', client.properties: 'ENC[b]'}\nsops: {}\n";
     Files.writeString(directory.resolve(SHOP), encrypted);
     writeCa();
-    complete(TLS, SCRAM, USERS);
+    generateSecrets(TLS, SCRAM, USERS);
     assertEquals(encrypted, read(SHOP));
   }
 
@@ -97,7 +100,7 @@ class CertManagerSecretsTest {
   void rejectsCaFileWithoutCertificate() throws Exception {
     for (String text : List.of("", "Error executing template", "-----BEGIN CERTIFICATE-----\nAA")) {
       Files.writeString(directory.resolve("ca.crt"), text);
-      IOException error = assertThrows(IOException.class, () -> complete(TLS, SCRAM, USERS));
+      IOException error = assertThrows(IOException.class, () -> generateSecrets(TLS, SCRAM, USERS));
       assertTrue(error.getMessage().startsWith("ca.crt does not contain"), error.getMessage());
       assertFalse(Files.exists(directory.resolve(SHOP)));
     }
@@ -105,12 +108,12 @@ class CertManagerSecretsTest {
 
   @Test
   void mutualTlsUserGetsClientFilesAndCertificateInEachNamespace() throws Exception {
-    UserCertificates certificates =
-        new UserCertificates(SecuredCluster.with(TLS, MUTUAL, USERS, EXTERNAL, "metrics: {}"));
+    UserCertificates certificates = new UserCertificates(
+        SecuredCluster.withSpecFields(TLS, MUTUAL, USERS, EXTERNAL, "metrics: {}"));
     assertEquals(List.of(SHOP, "web_" + SHOP), certificates.write(directory));
     assertEquals(List.of(), certificates.namespacesWithoutIssuer());
     String[] objects = read("web_" + SHOP).split("\n---\n", -1);
-    Properties client = SecretManifest.client(objects[0]);
+    Properties client = SecretManifest.readClientProperties(objects[0]);
     assertEquals("/etc/kafka-client/tls-combined.pem", client.get("ssl.keystore.location"));
     assertEquals("orders-bootstrap.shop.svc:9095", client.get("bootstrap.servers"));
     String external =
@@ -128,13 +131,14 @@ class CertManagerSecretsTest {
 
   @Test
   void namespacedIssuerCannotSignForOtherNamespace() {
-    Cluster cluster = SecuredCluster.with("tls: {certManager: {issuer: ca}}", MUTUAL, USERS);
+    Cluster cluster =
+        SecuredCluster.withSpecFields("tls: {certManager: {issuer: ca}}", MUTUAL, USERS);
     assertEquals(List.of("web"), new UserCertificates(cluster).namespacesWithoutIssuer());
   }
 
   @Test
   void forwardRejectsKeyThatJavaCannotRead() {
-    Cluster cluster = SecuredCluster.with(TLS, MUTUAL, USERS);
+    Cluster cluster = SecuredCluster.withSpecFields(TLS, MUTUAL, USERS);
     String secret = SecretManifest.write(
         "shop",
         "user",
@@ -148,19 +152,20 @@ class CertManagerSecretsTest {
   }
 
   private String writeCa() throws IOException, GeneralSecurityException {
-    String pem = Identity.pem(Authority.lasting("orders").certificate());
+    String pem = Identity.toPem(Authority.createForCluster("orders").certificate());
     Files.writeString(directory.resolve("ca.crt"), pem);
     return pem;
   }
 
-  private SecretDirectory.Result complete(String... spec) throws Exception {
-    return complete(directory, SecuredCluster.with(spec));
+  private SecretDirectory.Result generateSecrets(String... spec) throws Exception {
+    return generateSecrets(directory, SecuredCluster.withSpecFields(spec));
   }
 
-  private static SecretDirectory.Result complete(Path path, Cluster cluster) throws Exception {
+  private static SecretDirectory.Result generateSecrets(Path path, Cluster cluster)
+      throws Exception {
     CommittedAuthority committed =
         new CommittedAuthority(path.resolve("orders-ca.crt"), false, false);
-    return new SecretDirectory(path, cluster, committed).complete();
+    return new SecretDirectory(path, cluster, committed).generateMissingSecrets();
   }
 
   private String read(String file) throws IOException {

@@ -33,20 +33,20 @@ class ClientPropertiesTest {
   private final Authority authority;
 
   ClientPropertiesTest() throws Exception {
-    authority = Authority.lasting("orders");
+    authority = Authority.createForCluster("orders");
   }
 
-  private String secret(Cluster cluster, String name) throws Exception {
+  private String generateSecret(Cluster cluster, String name) throws Exception {
     return new ClusterSecrets(cluster)
-        .manifest(name, Optional.of(authority), Optional.empty(), Optional.empty());
+        .generateManifest(name, Optional.of(authority), Optional.empty(), Optional.empty());
   }
 
   /** Returns the producer config parsed from a Secret's client file. */
-  private static Map<String, ?> client(String secret) throws Exception {
-    return client(secret, "client.properties");
+  private static Map<String, ?> parseProducerConfig(String secret) throws Exception {
+    return parseProducerConfig(secret, "client.properties");
   }
 
-  private static Map<String, ?> client(String secret, String file) throws Exception {
+  private static Map<String, ?> parseProducerConfig(String secret, String file) throws Exception {
     Properties options = new Properties();
     options.load(new StringReader(SecretManifest.read(secret, file).orElseThrow()));
     options.put("key.serializer", StringSerializer.class);
@@ -55,22 +55,22 @@ class ClientPropertiesTest {
   }
 
   /** Returns the server-side SSL factory. */
-  private SslFactory nodes(Cluster cluster, String clientAuth) throws Exception {
-    String secret = secret(cluster, "orders-tls");
+  private SslFactory createServerSslFactory(Cluster cluster, String clientAuth) throws Exception {
+    String secret = generateSecret(cluster, "orders-tls");
     Map<String, Object> options = new HashMap<>();
     options.put("ssl.protocol", "TLSv1.3");
     options.put("ssl.client.auth", clientAuth);
     options.put("ssl.keystore.type", "PEM");
-    options.put("ssl.keystore.certificate.chain", password(secret, "tls.crt"));
-    options.put("ssl.keystore.key", password(secret, "tls.key"));
+    options.put("ssl.keystore.certificate.chain", readAsPassword(secret, "tls.crt"));
+    options.put("ssl.keystore.key", readAsPassword(secret, "tls.key"));
     options.put("ssl.truststore.type", "PEM");
-    options.put("ssl.truststore.certificates", password(secret, "ca.crt"));
+    options.put("ssl.truststore.certificates", readAsPassword(secret, "ca.crt"));
     SslFactory factory = new SslFactory(ConnectionMode.SERVER);
     factory.configure(options);
     return factory;
   }
 
-  private static Password password(String secret, String key) {
+  private static Password readAsPassword(String secret, String key) {
     return new Password(SecretManifest.read(secret, key).orElseThrow());
   }
 
@@ -84,8 +84,8 @@ class ClientPropertiesTest {
       ByteBuffer up = ByteBuffer.allocate(1 << 17);
       ByteBuffer down = ByteBuffer.allocate(1 << 17);
       while (isBusy(here) || isBusy(there)) {
-        step(here, down, up);
-        step(there, up, down);
+        advanceHandshake(here, down, up);
+        advanceHandshake(there, up, down);
       }
       return there.getSession();
     }
@@ -96,7 +96,8 @@ class ClientPropertiesTest {
         || engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING;
   }
 
-  private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
+  private static void advanceHandshake(SSLEngine engine, ByteBuffer in, ByteBuffer out)
+      throws SSLException {
     ByteBuffer data = ByteBuffer.allocate(1 << 17);
     engine.wrap(ByteBuffer.allocate(0), out);
     in.flip();
@@ -108,13 +109,13 @@ class ClientPropertiesTest {
     }
   }
 
-  private void connect(
+  private void assertConnectsToAllHosts(
       Cluster cluster, Map<String, ?> client, String clientAuth, String user, String... outside)
       throws Exception {
     List<String> hosts = new ArrayList<>(List.of(outside));
     hosts.addAll(List.of("orders-bootstrap", "orders-bootstrap.shop.svc", cluster.bootstrapHost()));
     cluster.pools().get(0).nodes().forEach(node -> hosts.add(node.host()));
-    try (SslFactory nodes = nodes(cluster, clientAuth)) {
+    try (SslFactory nodes = createServerSslFactory(cluster, clientAuth)) {
       for (String host : hosts) {
         SSLSession session = handshake(nodes, client, host);
         if (!user.isEmpty()) {
@@ -127,23 +128,23 @@ class ClientPropertiesTest {
 
   @Test
   void clientCertificateAuthenticatesUser() throws Exception {
-    Cluster cluster = SecuredCluster.with(
+    Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}",
         "authentication: mutual-tls",
         "users: {shop: {}}",
         "listeners:",
         "  LAN: {port: 9097, for: clients, expose: {type: LoadBalancer, host: k3s.lan, port: 9092}}",
         "  OFFICE: {port: 9099, for: clients, expose: {type: NodePort, host: 192.0.2.210, port: 31090}}");
-    Map<String, ?> client = client(secret(cluster, "orders-user-shop"));
-    connect(cluster, client, "required", "CN=shop", "k3s.lan", "192.0.2.210");
+    Map<String, ?> client = parseProducerConfig(generateSecret(cluster, "orders-user-shop"));
+    assertConnectsToAllHosts(cluster, client, "required", "CN=shop", "k3s.lan", "192.0.2.210");
   }
 
   @Test
   void jaasConfigUsesPasswordFromSecret() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
-    String secret = secret(cluster, "orders-user-shop");
-    Map<String, ?> client = client(secret);
-    connect(cluster, client, "none", "");
+    String secret = generateSecret(cluster, "orders-user-shop");
+    Map<String, ?> client = parseProducerConfig(secret);
+    assertConnectsToAllHosts(cluster, client, "none", "");
     assertEquals("SASL_SSL", client.get("security.protocol"));
     assertEquals("SCRAM-SHA-512", client.get("sasl.mechanism"));
     assertEquals(
@@ -157,25 +158,26 @@ class ClientPropertiesTest {
 
   @Test
   void certificateCoversExternalAddresses() throws Exception {
-    Cluster cluster = SecuredCluster.with(
+    Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}",
         "listeners:",
         "  LAN: {port: 9097, for: clients, expose: {type: LoadBalancer, host: 192.0.2.10}}",
         "  WEB: {port: 9098, for: clients, expose: {type: Traefik, host: kafka.example.com}}");
-    String secret = secret(cluster, "orders-client");
-    Map<String, ?> web = client(secret, "client-web.properties");
+    String secret = generateSecret(cluster, "orders-client");
+    Map<String, ?> web = parseProducerConfig(secret, "client-web.properties");
     assertEquals(List.of("kafka.example.com:443"), web.get("bootstrap.servers"));
-    try (SslFactory nodes = nodes(cluster, "none")) {
+    try (SslFactory nodes = createServerSslFactory(cluster, "none")) {
       handshake(nodes, web, "kafka.example.com");
       handshake(nodes, web, "orders-2.kafka.example.com");
-      handshake(nodes, client(secret, "client-lan.properties"), "192.0.2.10");
+      handshake(nodes, parseProducerConfig(secret, "client-lan.properties"), "192.0.2.10");
       assertThrows(SSLException.class, () -> handshake(nodes, web, "192.0.2.11"));
     }
   }
 
   @Test
   void connectsWithTlsWithoutAuthentication() throws Exception {
-    Cluster cluster = SecuredCluster.with("tls: {secret: orders-tls}");
-    connect(cluster, client(secret(cluster, "orders-client")), "none", "");
+    Cluster cluster = SecuredCluster.withSpecFields("tls: {secret: orders-tls}");
+    assertConnectsToAllHosts(
+        cluster, parseProducerConfig(generateSecret(cluster, "orders-client")), "none", "");
   }
 }

@@ -42,7 +42,7 @@ class ReleasedSecretsTest {
 
   @Test
   void addingUserKeepsExistingSecretsAndSignsWithExistingCa() throws Exception {
-    SecretDirectory.Result result = complete("{shop: {}, billing: {}}");
+    SecretDirectory.Result result = generateSecrets("{shop: {}, billing: {}}");
 
     assertEquals(List.of("orders-user-billing"), result.written());
     assertEquals(Optional.empty(), result.newAuthority());
@@ -50,43 +50,44 @@ class ReleasedSecretsTest {
     for (String file : FILES) {
       assertEquals(-1, Files.mismatch(RELEASED.resolve(file), directory.resolve(file)), file);
     }
-    X509Certificate added = certificate(directory, "orders-user-billing");
+    X509Certificate added = readCertificate(directory, "orders-user-billing");
     assertEquals("CN=billing", added.getSubjectX500Principal().getName());
-    assertIssuedLike(certificate(RELEASED, "orders-user-shop"), added);
+    assertIssuedLike(readCertificate(RELEASED, "orders-user-shop"), added);
   }
 
   @Test
   void renewedBrokerCertificateMatchesReleasedCertificate() throws Exception {
     Files.delete(directory.resolve("orders-tls.yaml"));
 
-    assertEquals(List.of("orders-tls"), complete("{shop: {}}").written());
+    assertEquals(List.of("orders-tls"), generateSecrets("{shop: {}}").written());
 
-    X509Certificate released = certificate(RELEASED, "orders-tls");
-    X509Certificate renewed = certificate(directory, "orders-tls");
+    X509Certificate released = readCertificate(RELEASED, "orders-tls");
+    X509Certificate renewed = readCertificate(directory, "orders-tls");
     assertEquals(released.getSubjectX500Principal(), renewed.getSubjectX500Principal());
     assertTrue(
         renewed.getSubjectAlternativeNames().containsAll(released.getSubjectAlternativeNames()));
     assertIssuedLike(released, renewed);
   }
 
-  private SecretDirectory.Result complete(String users) throws Exception {
-    Cluster cluster = SecuredCluster.with(
+  private SecretDirectory.Result generateSecrets(String users) throws Exception {
+    Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}", "authentication: mutual-tls", "users: " + users);
     CommittedAuthority committed =
         new CommittedAuthority(directory.resolve(CA_CERTIFICATE), true, false);
-    return new SecretDirectory(directory, cluster, committed).complete();
+    return new SecretDirectory(directory, cluster, committed).generateMissingSecrets();
   }
 
-  private static X509Certificate certificate(Path directory, String secret) throws Exception {
+  private static X509Certificate readCertificate(Path directory, String secret) throws Exception {
     String manifest = Files.readString(directory.resolve(secret + ".yaml"));
-    return Identity.certificates(SecretManifest.read(manifest, "tls.crt").orElseThrow())
+    return Identity.parseCertificates(SecretManifest.read(manifest, "tls.crt").orElseThrow())
         .get(0);
   }
 
   /** Asserts that the released CA validates a certificate, and that its usage has not changed. */
   private static void assertIssuedLike(X509Certificate released, X509Certificate issued)
       throws IOException, GeneralSecurityException {
-    X509Certificate ca = Identity.certificates(Files.readString(RELEASED.resolve(CA_CERTIFICATE)))
+    X509Certificate ca = Identity.parseCertificates(
+            Files.readString(RELEASED.resolve(CA_CERTIFICATE)))
         .get(0);
     PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(ca, null)));
     parameters.setRevocationEnabled(false);

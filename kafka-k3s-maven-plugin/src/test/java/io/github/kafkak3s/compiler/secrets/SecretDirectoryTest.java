@@ -28,13 +28,14 @@ class SecretDirectoryTest {
   @TempDir
   private Path temporary;
 
-  private SecretDirectory.Result complete(Cluster cluster) throws Exception {
-    return complete(cluster, false);
+  private SecretDirectory.Result generateSecrets(Cluster cluster) throws Exception {
+    return generateSecrets(cluster, false);
   }
 
-  private SecretDirectory.Result complete(Cluster cluster, boolean isInUse) throws Exception {
+  private SecretDirectory.Result generateSecrets(Cluster cluster, boolean isInUse)
+      throws Exception {
     CommittedAuthority committed = new CommittedAuthority(certificate(), isInUse, false);
-    return new SecretDirectory(directory(), cluster, committed).complete();
+    return new SecretDirectory(directory(), cluster, committed).generateMissingSecrets();
   }
 
   private Path certificate() {
@@ -45,7 +46,7 @@ class SecretDirectoryTest {
     return temporary.resolve("secrets/orders");
   }
 
-  private Map<String, String> texts() throws IOException {
+  private Map<String, String> readAllFiles() throws IOException {
     Map<String, String> texts = new TreeMap<>();
     try (Stream<Path> files = Files.list(directory())) {
       for (Path file : files.toList()) {
@@ -55,14 +56,14 @@ class SecretDirectoryTest {
     return texts;
   }
 
-  private String value(String secret, String key) throws IOException {
+  private String readSecretValue(String secret, String key) throws IOException {
     return SecretManifest.read(Files.readString(directory().resolve(secret + ".yaml")), key)
         .orElseThrow();
   }
 
   @Test
   void firstRunCreatesAllSecretsWithOwnerOnlyPermissions() throws Exception {
-    SecretDirectory.Result result = complete(SecuredCluster.withUsers("shop", "billing"));
+    SecretDirectory.Result result = generateSecrets(SecuredCluster.withUsers("shop", "billing"));
     assertEquals(
         List.of("orders-tls", "orders-user-billing", "orders-user-shop"), result.written());
     assertEquals(Optional.of("orders-ca"), result.newAuthority());
@@ -73,9 +74,9 @@ class SecretDirectoryTest {
             "orders-tls.yaml",
             "orders-user-billing.yaml",
             "orders-user-shop.yaml"),
-        List.copyOf(texts().keySet()));
+        List.copyOf(readAllFiles().keySet()));
     assertEquals("rwx------", permissions(directory()));
-    for (String file : texts().keySet()) {
+    for (String file : readAllFiles().keySet()) {
       assertEquals("rw-------", permissions(directory().resolve(file)), file);
     }
   }
@@ -102,35 +103,36 @@ class SecretDirectoryTest {
         data: {password: %s}
         """.formatted(Base64.getEncoder().encodeToString(own.getBytes(StandardCharsets.UTF_8)));
     Files.writeString(file, written);
-    assertTrue(complete(cluster).written().contains("orders-user-scada"));
-    assertEquals(own, value("orders-user-scada", "password"));
-    assertTrue(value("orders-user-scada", "librdkafka.json").contains("pa\\\"ss\\\\w=#'ö d"));
+    assertTrue(generateSecrets(cluster).written().contains("orders-user-scada"));
+    assertEquals(own, readSecretValue("orders-user-scada", "password"));
+    assertTrue(
+        readSecretValue("orders-user-scada", "librdkafka.json").contains("pa\\\"ss\\\\w=#'ö d"));
     assertEquals("rw-------", permissions(file));
-    SecretDirectory.Result again = complete(cluster);
+    SecretDirectory.Result again = generateSecrets(cluster);
     assertEquals(List.of(), again.written());
     assertEquals(List.of(), again.inconsistent());
 
     Files.writeString(
         file, Files.readString(file).replaceFirst("(?m)^  password: .*", "  password: other"));
-    assertEquals(List.of("orders-user-scada"), complete(cluster).inconsistent());
+    assertEquals(List.of("orders-user-scada"), generateSecrets(cluster).inconsistent());
   }
 
   @Test
   void copiesUserSecretToApplicationNamespace() throws Exception {
-    Cluster cluster = SecuredCluster.with(
+    Cluster cluster = SecuredCluster.withSpecFields(
         "tls: {secret: orders-tls}",
         "authentication: scram-sha-512",
         "users: {shop: {namespace: web}, billing: {namespace: shop}}");
-    assertTrue(complete(cluster).written().contains("web_orders-user-shop"));
-    String copy = texts().get("web_orders-user-shop.yaml");
+    assertTrue(generateSecrets(cluster).written().contains("web_orders-user-shop"));
+    String copy = readAllFiles().get("web_orders-user-shop.yaml");
     assertTrue(copy.contains("  name: orders-user-shop\n") && copy.contains("namespace: web\n"));
     assertEquals(
-        value("orders-user-shop", "client.properties"),
-        value("web_orders-user-shop", "client.properties"));
+        readSecretValue("orders-user-shop", "client.properties"),
+        readSecretValue("web_orders-user-shop", "client.properties"));
     assertFalse(
-        texts().containsKey("shop_orders-user-billing.yaml"),
+        readAllFiles().containsKey("shop_orders-user-billing.yaml"),
         "no copy for the cluster's own namespace");
-    assertEquals(List.of(), complete(cluster).written());
+    assertEquals(List.of(), generateSecrets(cluster).written());
   }
 
   /**
@@ -144,14 +146,15 @@ class SecretDirectoryTest {
         directory().resolve("orders-user-shop.yaml"),
         "{apiVersion: v1, kind: Secret, stringData: {password: secret}}");
     assertThrows(
-        GeneralSecurityException.class, () -> complete(SecuredCluster.withUsers("shop"), true));
+        GeneralSecurityException.class,
+        () -> generateSecrets(SecuredCluster.withUsers("shop"), true));
   }
 
   @Test
   void secondRunChangesNothing() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
-    complete(cluster);
-    Map<String, String> before = texts();
+    generateSecrets(cluster);
+    Map<String, String> before = readAllFiles();
     assertEquals(
         new SecretDirectory.Result(
             List.of(),
@@ -161,18 +164,20 @@ class SecretDirectoryTest {
             List.of(),
             List.of(),
             false),
-        complete(cluster));
-    assertEquals(before, texts());
+        generateSecrets(cluster));
+    assertEquals(before, readAllFiles());
   }
 
   @Test
   void newUserTrustsExistingCa() throws Exception {
-    complete(SecuredCluster.withUsers("shop"));
-    Map<String, String> before = texts();
-    SecretDirectory.Result result = complete(SecuredCluster.withUsers("shop", "a.b-c"));
+    generateSecrets(SecuredCluster.withUsers("shop"));
+    Map<String, String> before = readAllFiles();
+    SecretDirectory.Result result = generateSecrets(SecuredCluster.withUsers("shop", "a.b-c"));
     assertEquals(List.of("orders-user-a.b-c"), result.written());
-    assertEquals(value("orders-user-shop", "ca.crt"), value("orders-user-a.b-c", "ca.crt"));
-    Map<String, String> after = texts();
+    assertEquals(
+        readSecretValue("orders-user-shop", "ca.crt"),
+        readSecretValue("orders-user-a.b-c", "ca.crt"));
+    Map<String, String> after = readAllFiles();
     after.remove("orders-user-a.b-c.yaml");
     assertEquals(before, after);
   }
@@ -180,55 +185,57 @@ class SecretDirectoryTest {
   @Test
   void regeneratesDeletedSecrets() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop", "billing");
-    complete(cluster);
-    Map<String, String> before = texts();
+    generateSecrets(cluster);
+    Map<String, String> before = readAllFiles();
     for (String name : List.of("orders-tls", "orders-user-shop")) {
       Files.delete(directory().resolve(name + ".yaml"));
-      assertEquals(List.of(name), complete(cluster).written());
-      assertNotEquals(before.remove(name + ".yaml"), texts().get(name + ".yaml"));
+      assertEquals(List.of(name), generateSecrets(cluster).written());
+      assertNotEquals(before.remove(name + ".yaml"), readAllFiles().get(name + ".yaml"));
     }
-    assertTrue(texts().entrySet().containsAll(before.entrySet()));
-    assertEquals(value("orders-ca", "tls.crt"), value("orders-tls", "ca.crt"));
+    assertTrue(readAllFiles().entrySet().containsAll(before.entrySet()));
+    assertEquals(readSecretValue("orders-ca", "tls.crt"), readSecretValue("orders-tls", "ca.crt"));
   }
 
   @Test
   void doesNotReplaceMissingCa() throws Exception {
-    complete(SecuredCluster.withUsers("shop"));
+    generateSecrets(SecuredCluster.withUsers("shop"));
     Files.delete(directory().resolve("orders-ca.yaml"));
-    Map<String, String> before = texts();
+    Map<String, String> before = readAllFiles();
     Cluster grown = SecuredCluster.withUsers("shop", "billing");
     assertEquals(
         "orders-ca.yaml is missing: it holds the CA that signed the other Secrets",
-        assertThrows(GeneralSecurityException.class, () -> complete(grown)).getMessage());
-    assertEquals(before, texts());
+        assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown))
+            .getMessage());
+    assertEquals(before, readAllFiles());
   }
 
   @Test
   void reusesCaExportedFromCluster() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
-    complete(cluster);
-    String certificate = value("orders-ca", "tls.crt");
+    generateSecrets(cluster);
+    String certificate = readSecretValue("orders-ca", "tls.crt");
     String returned = "apiVersion: v1\nkind: Secret\ndata:\n  tls.crt: %s\n  tls.key: %s\n"
-        .formatted(encoded(certificate), encoded(value("orders-ca", "tls.key")));
-    for (String file : texts().keySet()) {
+        .formatted(
+            encodeBase64(certificate), encodeBase64(readSecretValue("orders-ca", "tls.key")));
+    for (String file : readAllFiles().keySet()) {
       Files.delete(directory().resolve(file));
     }
     Files.writeString(directory().resolve("orders-ca.yaml"), returned);
-    assertEquals(Optional.empty(), complete(cluster).newAuthority());
-    assertEquals(certificate, value("orders-tls", "ca.crt"));
+    assertEquals(Optional.empty(), generateSecrets(cluster).newAuthority());
+    assertEquals(certificate, readSecretValue("orders-tls", "ca.crt"));
   }
 
   /** Returns the {@code kubectl get} output for the named Secrets, and empties the directory. */
-  private String fetched(String... names) throws IOException {
+  private String exportSecretsAndClearDirectory(String... names) throws IOException {
     StringBuilder list = new StringBuilder("apiVersion: v1\nkind: List\nitems:\n");
     for (String name : names) {
       list.append("- kind: Secret\n  metadata: {name: ").append(name).append("}\n  data:\n");
       for (String key : List.of("tls.crt", "tls.key", "ca.crt", "password")) {
         SecretManifest.read(Files.readString(directory().resolve(name + ".yaml")), key)
-            .ifPresent(value -> list.append("    " + key + ": " + encoded(value) + "\n"));
+            .ifPresent(value -> list.append("    " + key + ": " + encodeBase64(value) + "\n"));
       }
     }
-    for (String file : texts().keySet()) {
+    for (String file : readAllFiles().keySet()) {
       Files.delete(directory().resolve(file));
     }
     return list.toString();
@@ -236,65 +243,66 @@ class SecretDirectoryTest {
 
   @Test
   void requiresFetchingExistingCaOnAnotherMachine() throws Exception {
-    complete(SecuredCluster.withUsers("shop"));
+    generateSecrets(SecuredCluster.withUsers("shop"));
     String authority = Files.readString(certificate());
-    assertEquals(value("orders-ca", "tls.crt"), authority);
-    String password = value("orders-user-shop", "password");
-    String fetched = fetched("orders-ca", "orders-tls", "orders-user-shop");
+    assertEquals(readSecretValue("orders-ca", "tls.crt"), authority);
+    String password = readSecretValue("orders-user-shop", "password");
+    String fetched = exportSecretsAndClearDirectory("orders-ca", "orders-tls", "orders-user-shop");
 
     Cluster grown = SecuredCluster.withUsers("shop", "billing");
     assertEquals(
         "the cluster has a certificate authority, and its key is not there",
-        assertThrows(GeneralSecurityException.class, () -> complete(grown, true))
+        assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown, true))
             .getMessage());
-    assertEquals(List.of(".gitignore"), List.copyOf(texts().keySet()));
+    assertEquals(List.of(".gitignore"), List.copyOf(readAllFiles().keySet()));
 
     Path answer = directory().resolve("from_cluster.yaml");
     Files.writeString(answer, "");
     assertEquals(
         "from_cluster.yaml has no Secret: kubectl failed, or its context is another cluster",
-        assertThrows(GeneralSecurityException.class, () -> complete(grown, true))
+        assertThrows(GeneralSecurityException.class, () -> generateSecrets(grown, true))
             .getMessage());
 
     Files.writeString(answer, fetched);
-    assertEquals(List.of("orders-user-billing"), complete(grown, true).written());
+    assertEquals(List.of("orders-user-billing"), generateSecrets(grown, true).written());
     assertFalse(Files.exists(answer));
     assertEquals("rw-------", permissions(directory().resolve("orders-ca.yaml")));
-    assertEquals(password, value("orders-user-shop", "password"));
-    assertEquals(authority, value("orders-user-billing", "ca.crt"));
+    assertEquals(password, readSecretValue("orders-user-shop", "password"));
+    assertEquals(authority, readSecretValue("orders-user-billing", "ca.crt"));
   }
 
   @Test
   void detectsMismatchedCa() throws Exception {
-    complete(SecuredCluster.withUsers("shop"));
+    generateSecrets(SecuredCluster.withUsers("shop"));
     String other = Files.readString(directory().resolve("orders-user-shop.yaml"));
-    String fetched = fetched("orders-ca", "orders-tls");
+    String fetched = exportSecretsAndClearDirectory("orders-ca", "orders-tls");
     Files.delete(certificate());
-    complete(SecuredCluster.withUsers("shop"));
+    generateSecrets(SecuredCluster.withUsers("shop"));
 
     Files.writeString(directory().resolve("from_cluster.yaml"), fetched);
     Cluster cluster = SecuredCluster.withUsers("shop");
     assertEquals(
         "orders-ca.yaml holds a different certificate authority than the cluster uses",
-        assertThrows(GeneralSecurityException.class, () -> complete(cluster)).getMessage());
+        assertThrows(GeneralSecurityException.class, () -> generateSecrets(cluster))
+            .getMessage());
     Files.delete(directory().resolve("from_cluster.yaml"));
 
     Files.writeString(directory().resolve("orders-user-shop.yaml"), other);
-    assertEquals(List.of("orders-user-shop"), complete(cluster).untrusted());
+    assertEquals(List.of("orders-user-shop"), generateSecrets(cluster).untrusted());
 
-    fetched("orders-ca");
+    exportSecretsAndClearDirectory("orders-ca");
     Files.writeString(directory().resolve("from_cluster.yaml"), fetched);
-    assertThrows(GeneralSecurityException.class, () -> complete(cluster));
+    assertThrows(GeneralSecurityException.class, () -> generateSecrets(cluster));
   }
 
-  private static String encoded(String text) {
+  private static String encodeBase64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
   void reportsInvalidCaWithoutLeakingContent() throws Exception {
     Cluster cluster = SecuredCluster.withUsers("shop");
-    complete(cluster);
+    generateSecrets(cluster);
     Path authority = directory().resolve("orders-ca.yaml");
     String nodes = Files.readString(directory().resolve("orders-tls.yaml"));
     String good = Files.readString(authority);
@@ -309,8 +317,8 @@ class SecretDirectoryTest {
         good.replaceAll("(?s)  tls.key.*", "") + nodes.replaceAll("(?s).*(  tls.key)", "$1"),
         nodes)) {
       Files.writeString(authority, bad);
-      String message =
-          assertThrows(GeneralSecurityException.class, () -> complete(cluster)).getMessage();
+      String message = assertThrows(GeneralSecurityException.class, () -> generateSecrets(cluster))
+          .getMessage();
       assertTrue(message.startsWith("orders-ca.yaml cannot sign: "), message);
       assertFalse(message.contains("hidden"), message);
     }
@@ -319,8 +327,8 @@ class SecretDirectoryTest {
 
   @Test
   void rejectsSecretNameCollision() {
-    Cluster cluster = SecuredCluster.with("tls: {secret: orders-ca}");
-    assertThrows(GeneralSecurityException.class, () -> complete(cluster));
+    Cluster cluster = SecuredCluster.withSpecFields("tls: {secret: orders-ca}");
+    assertThrows(GeneralSecurityException.class, () -> generateSecrets(cluster));
     assertFalse(Files.exists(directory().resolve("orders-ca.yaml")));
   }
 
@@ -330,12 +338,12 @@ class SecretDirectoryTest {
     Files.createDirectories(directory().getParent());
     Files.createSymbolicLink(directory(), elsewhere);
     Cluster cluster = SecuredCluster.withUsers("shop");
-    complete(cluster);
+    generateSecrets(cluster);
     assertTrue(Files.exists(elsewhere.resolve("orders-ca.yaml")));
 
     Files.delete(directory());
     Files.writeString(directory(), "mine");
-    assertThrows(FileAlreadyExistsException.class, () -> complete(cluster));
+    assertThrows(FileAlreadyExistsException.class, () -> generateSecrets(cluster));
     assertEquals("mine", Files.readString(directory()));
   }
 
@@ -345,11 +353,11 @@ class SecretDirectoryTest {
     String users = "users: {shop: {}}";
     assertEquals(
         List.of("orders-user-shop"),
-        complete(SecuredCluster.with(tls, "authentication: scram-sha-512", users))
+        generateSecrets(SecuredCluster.withSpecFields(tls, "authentication: scram-sha-512", users))
             .written());
     assertEquals(
         new SecretDirectory.Result(
             List.of(), List.of(), Optional.empty(), false, List.of(), List.of(), false),
-        complete(SecuredCluster.with(tls, "authentication: mutual-tls", users)));
+        generateSecrets(SecuredCluster.withSpecFields(tls, "authentication: mutual-tls", users)));
   }
 }

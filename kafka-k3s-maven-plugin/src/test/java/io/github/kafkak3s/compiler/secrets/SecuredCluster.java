@@ -17,7 +17,7 @@ final class SecuredCluster {
    *
    * @param security fields of {@code spec}, one per line
    */
-  static Cluster with(String... security) {
+  static Cluster withSpecFields(String... security) {
     String text = """
         apiVersion: kafka-k3s/v1
         kind: KafkaCluster
@@ -36,7 +36,7 @@ final class SecuredCluster {
 
   /** Resolves the cluster with SCRAM users. */
   static Cluster withUsers(String... names) {
-    return with(
+    return withSpecFields(
         "tls: {secret: orders-tls}",
         "authentication: scram-sha-512",
         "users: {" + String.join(": {}, ", names) + ": {}}");

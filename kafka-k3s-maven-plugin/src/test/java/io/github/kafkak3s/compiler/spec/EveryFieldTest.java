@@ -90,7 +90,7 @@ class EveryFieldTest {
   /** A cluster from a golden kafka.yaml. */
   private record Example(Path file, YamlMap tree) {
     Optional<Compilation> compile(YamlMap changed) {
-      String text = JsonWriter.write(YamlTrees.inOrder(changed));
+      String text = JsonWriter.write(YamlTrees.toOrderedTree(changed));
       return KafkaCompiler.compile(file.getParent(), file, text, Optional.empty(), new Findings());
     }
   }
@@ -100,10 +100,10 @@ class EveryFieldTest {
     List<Example> examples = new ArrayList<>();
     for (Path directory : CaseFiles.cases(GoldenBundles.GROUP)) {
       Path file = directory.resolve("kafka.yaml");
-      add(file, Files.readString(file), examples);
+      addExamples(file, Files.readString(file), examples);
     }
-    Path smallest = CaseFiles.group(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
-    add(smallest, Files.readString(smallest) + HIDDEN, examples);
+    Path smallest = CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
+    addExamples(smallest, Files.readString(smallest) + HIDDEN, examples);
     return LanguageReference.sections().entrySet().stream()
         // Skip the fields of list items, because lists are copied to the manifests as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))
@@ -112,21 +112,21 @@ class EveryFieldTest {
             .map(field -> map.getKey() + "." + field.name()))
         .filter(field -> UNTRACED.stream().noneMatch(each -> (field + ".").startsWith(each + ".")))
         .filter(field -> WHOLE.stream().noneMatch(map -> field.startsWith(map + ".")))
-        .map(field -> dynamicTest(field, () -> check(field, examples)));
+        .map(field -> dynamicTest(field, () -> assertRenderedAndMappedBack(field, examples)));
   }
 
-  private static void add(Path file, String text, List<Example> examples) {
+  private static void addExamples(Path file, String text, List<Example> examples) {
     for (KafkaFile cluster :
         KafkaFileReader.read("kafka.yaml", text, new Findings()).orElseThrow()) {
       examples.add(new Example(file, cluster.tree().without("environments")));
     }
   }
 
-  private static void check(String field, List<Example> examples) {
+  private static void assertRenderedAndMappedBack(String field, List<Example> examples) {
     boolean isNeeded = false;
     for (Example example : examples) {
-      for (List<String> path : written(example.tree(), List.of(field.split("\\.")))) {
-        Optional<Compilation> without = example.compile(without(example.tree(), path));
+      for (List<String> path : pathsWhereSet(example.tree(), List.of(field.split("\\.")))) {
+        Optional<Compilation> without = example.compile(withoutField(example.tree(), path));
         isNeeded |= without.isEmpty();
         Set<String> places = without.isEmpty()
             ? Set.of()
@@ -147,7 +147,7 @@ class EveryFieldTest {
   }
 
   /** Returns the concrete paths at which a field is set, expanding {@code <name>}. */
-  private static List<List<String>> written(YamlNode node, List<String> field) {
+  private static List<List<String>> pathsWhereSet(YamlNode node, List<String> field) {
     if (field.isEmpty()) {
       return List.of(List.of());
     }
@@ -155,7 +155,7 @@ class EveryFieldTest {
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
         if (field.get(0).equals("<name>") || field.get(0).equals(entry.name())) {
-          for (List<String> below : written(entry.value(), field.subList(1, field.size()))) {
+          for (List<String> below : pathsWhereSet(entry.value(), field.subList(1, field.size()))) {
             paths.add(Stream.concat(Stream.of(entry.name()), below.stream()).toList());
           }
         }
@@ -167,23 +167,25 @@ class EveryFieldTest {
   /** Returns the kafka.yaml pointers that the changed values map to. */
   private static Set<String> placesOfChanges(Compilation with, Compilation without) {
     SourceMap sources = new SourceMap(with.files().values().iterator().next());
-    Set<SourceMap.Value> before = values(without, with);
-    Set<SourceMap.Value> after = values(with, without);
+    Set<SourceMap.Value> before = valuesInChangedFiles(without, with);
+    Set<SourceMap.Value> after = valuesInChangedFiles(with, without);
     return Stream.concat(before.stream(), after.stream())
         .filter(value -> before.contains(value) != after.contains(value))
         .map(value -> sources.of("", "", value).pointer())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static YamlMap without(YamlMap map, List<String> path) {
+  private static YamlMap withoutField(YamlMap map, List<String> path) {
     YamlMap.Entry entry = map.byName().get(path.get(0));
     return path.size() == 1
         ? map.without(entry.name())
-        : map.with(entry.key(), without((YamlMap) entry.value(), path.subList(1, path.size())));
+        : map.with(
+            entry.key(), withoutField((YamlMap) entry.value(), path.subList(1, path.size())));
   }
 
   /** Returns the values in the files that differ from the other compilation. */
-  private static Set<SourceMap.Value> values(Compilation compilation, Compilation other) {
+  private static Set<SourceMap.Value> valuesInChangedFiles(
+      Compilation compilation, Compilation other) {
     Set<SourceMap.Value> values = new LinkedHashSet<>();
     compilation.bundles().get(0).files().forEach((name, text) -> {
       if (!text.equals(other.bundles().get(0).files().get(name))

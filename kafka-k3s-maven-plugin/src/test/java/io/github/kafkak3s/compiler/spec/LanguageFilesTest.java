@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 class LanguageFilesTest {
   @Test
   void schemaIsUpToDate() throws IOException {
-    assertUpToDate("docs/" + LanguageSchema.FILE_NAME, LanguageSchema.json());
+    assertUpToDate("docs/" + LanguageSchema.FILE_NAME, LanguageSchema.generateJson());
   }
 
   @Test
   void referencePageIsUpToDate() throws IOException {
-    assertUpToDate("docs/kafka-yaml.md", LanguageReference.markdown());
+    assertUpToDate("docs/kafka-yaml.md", LanguageReference.generateMarkdown());
   }
 
   private static void assertUpToDate(String name, String text) throws IOException {

@@ -61,7 +61,7 @@ final class LanguageReference {
 
   private LanguageReference() {}
 
-  static String markdown() {
+  static String generateMarkdown() {
     StringBuilder page = new StringBuilder(INTRODUCTION);
     Map<String, RecordType<?>> sections = sections();
     Map<RecordType<?>, List<String>> headings = new IdentityHashMap<>();
@@ -70,12 +70,15 @@ final class LanguageReference {
     Map<String, String> types = new TreeMap<>();
     sections.forEach((path, shape) -> {
       if (headings.get(shape).get(0).equals(path)) {
-        section(page, headings.get(shape), shape, types);
+        appendSection(page, headings.get(shape), shape, types);
       }
     });
     page.append("\n## Types\n\n| type | values |\n|---|---|\n");
-    types.forEach((name, definition) ->
-        page.append("| ").append(name).append(" | ").append(cell(definition)).append(" |\n"));
+    types.forEach((name, definition) -> page.append("| ")
+        .append(name)
+        .append(" | ")
+        .append(escapeTableCell(definition))
+        .append(" |\n"));
     return page.toString();
   }
 
@@ -91,26 +94,29 @@ final class LanguageReference {
     sections.put(path, shape);
     for (Field<?, ?> field : shape.fields()) {
       String below = path.isEmpty() ? field.name() : path + "." + field.name();
-      field.type().shapes().forEach((step, inner) -> collect(below + step, inner, sections));
+      field
+          .type()
+          .nestedSections()
+          .forEach((step, inner) -> collect(below + step, inner, sections));
     }
   }
 
-  private static void section(
+  private static void appendSection(
       StringBuilder page, List<String> paths, RecordType<?> shape, Map<String, String> types) {
     String heading = "`" + String.join("`, `", paths) + "`";
     page.append("\n## ").append(paths.get(0).isEmpty() ? "The file" : heading).append("\n\n");
     page.append("| field | value | default | meaning |\n|---|---|---|---|\n");
     for (Field<?, ?> field : shape.fields()) {
       page.append("| `").append(field.name()).append("` | ");
-      page.append(cell(field.type().reference(types))).append(" | ");
-      page.append(field.required() ? "**required**" : cell(field.defaultWords()))
+      page.append(escapeTableCell(field.type().describeForReferencePage(types))).append(" | ");
+      page.append(field.required() ? "**required**" : escapeTableCell(field.defaultWords()))
           .append(" | ");
-      page.append(cell(field.doc())).append(" |\n");
+      page.append(escapeTableCell(field.doc())).append(" |\n");
     }
   }
 
   /** Escapes text for a Markdown table cell. {@code <} needs no escaping inside code spans. */
-  private static String cell(String text) {
+  private static String escapeTableCell(String text) {
     StringBuilder cell = new StringBuilder();
     String[] parts = text.replace("|", "\\|").split("`", -1);
     for (int i = 0; i < parts.length; i++) {

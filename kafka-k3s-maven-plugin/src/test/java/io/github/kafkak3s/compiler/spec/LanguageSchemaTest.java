@@ -23,14 +23,14 @@ import org.junit.jupiter.api.TestFactory;
 class LanguageSchemaTest {
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
-  private final Schema schema = REGISTRY.getSchema(LanguageSchema.json(), InputFormat.JSON);
+  private final Schema schema = REGISTRY.getSchema(LanguageSchema.generateJson(), InputFormat.JSON);
 
   @TestFactory
   Stream<DynamicTest> acceptsAllValidFiles() throws IOException {
     return CaseFiles.cases("bundles").stream()
         .map(directory -> dynamicTest(
             directory.getFileName().toString(),
-            () -> assertEquals(List.of(), problems(directory))));
+            () -> assertEquals(List.of(), validateKafkaYaml(directory))));
   }
 
   @TestFactory
@@ -39,14 +39,14 @@ class LanguageSchemaTest {
         .filter(LanguageSchemaTest::isStructurallyInvalid)
         .map(directory -> dynamicTest(
             directory.getFileName().toString(),
-            () -> assertFalse(problems(directory).isEmpty())));
+            () -> assertFalse(validateKafkaYaml(directory).isEmpty())));
   }
 
   @Test
   void conformsToDraft07MetaSchema() {
     Schema metaSchema =
         REGISTRY.getSchema(SchemaLocation.of("http://json-schema.org/draft-07/schema#"));
-    assertEquals(List.of(), metaSchema.validate(LanguageSchema.json(), InputFormat.JSON));
+    assertEquals(List.of(), metaSchema.validate(LanguageSchema.generateJson(), InputFormat.JSON));
     assertFalse(metaSchema.validate("{\"type\": 1}", InputFormat.JSON).isEmpty());
   }
 
@@ -63,7 +63,7 @@ class LanguageSchemaTest {
         || name.equals("name-not-a-label");
   }
 
-  private List<String> problems(Path directory) throws IOException {
+  private List<String> validateKafkaYaml(Path directory) throws IOException {
     // The validator's YAML parser supports neither merge keys nor capitalized booleans.
     String text = Files.readString(directory.resolve("kafka.yaml"))
         .replaceAll("<<: \\*zone, ", "roles: [broker], replicas: 1, storage: {size: 1Gi}, ")

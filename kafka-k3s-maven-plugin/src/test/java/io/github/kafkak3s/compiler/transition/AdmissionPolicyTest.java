@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which requests the generated ValidatingAdmissionPolicy allows and denies. */
 class AdmissionPolicyTest {
-  private static final Path GROUP = CaseFiles.group("admission");
+  private static final Path GROUP = CaseFiles.groupDirectory("admission");
   private static final String ALLOWED = "allowed";
 
   /** A change that adds a broker pool to a running cluster. */
@@ -37,14 +37,14 @@ class AdmissionPolicyTest {
     for (TransitionCase plain : TransitionCase.all()) {
       TransitionCase change =
           plain.name().startsWith("admission-policy") ? plain : plain.withPolicy();
-      List<Bundle> before = change.committed();
-      List<Bundle> after = change.next();
+      List<Bundle> before = change.compileBeforeChange();
+      List<Bundle> after = change.compileAfterChange();
       apply(change.name(), before, after);
       apply(change.name() + " reverted", after, before);
     }
     Map<String, Set<String>> decisions = new LinkedHashMap<>();
     server
-        .decide()
+        .evaluateRequests()
         .forEach((name, decision) -> decisions
             .computeIfAbsent(name.substring(0, name.indexOf(',')), any -> new TreeSet<>())
             .add(decision + (name.endsWith(", Namespace") ? " (Namespace)" : "")));
@@ -72,32 +72,36 @@ class AdmissionPolicyTest {
   @Test
   void rejectsDestructiveKubectlCommands() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-three").withPolicy();
-    Bundle bundle = growth.next().get(0);
-    Map<String, Map<String, Object>> objects = ApiServer.objects(bundle);
+    Bundle bundle = growth.compileAfterChange().get(0);
+    Map<String, Map<String, Object>> objects = ApiServer.parseObjects(bundle);
     Map<String, Object> set = objects.get("StatefulSet/kafka");
     server.install(List.of(bundle));
     for (int replicas : List.of(0, 1, 3, 4)) {
-      server.request(
+      server.addRequest(
           "kubectl scale statefulset kafka --replicas=" + replicas,
           "UPDATE",
           "scale",
-          scale(3),
-          scale(replicas),
+          createScaleObject(3),
+          createScaleObject(replicas),
           Map.of());
     }
-    server.update("kubectl patch statefulset kafka, 1 replica", set, with(set, "replicas", 1L));
-    server.update("kubectl patch statefulset kafka, 0 replicas", set, with(set, "replicas", 0L));
-    server.update("kubectl patch statefulset kafka, 5 replicas", set, with(set, "replicas", 5L));
-    server.update("kubectl patch statefulset kafka", set, with(set, "minReadySeconds", 5L));
     server.update(
-        "kubectl annotate statefulset kafka kafka-k3s/pods-", set, annotated(set, Map.of()));
+        "kubectl patch statefulset kafka, 1 replica", set, withSpecField(set, "replicas", 1L));
+    server.update(
+        "kubectl patch statefulset kafka, 0 replicas", set, withSpecField(set, "replicas", 0L));
+    server.update(
+        "kubectl patch statefulset kafka, 5 replicas", set, withSpecField(set, "replicas", 5L));
+    server.update(
+        "kubectl patch statefulset kafka", set, withSpecField(set, "minReadySeconds", 5L));
+    server.update(
+        "kubectl annotate statefulset kafka kafka-k3s/pods-", set, withAnnotations(set, Map.of()));
     server.apply(
         "git revert to the time before the policy",
         bundle,
-        TransitionCase.of("grows-to-three").committed().get(0));
+        TransitionCase.of("grows-to-three").compileBeforeChange().get(0));
 
     server.delete("kubectl delete statefulset kafka", set);
-    server.request(
+    server.addRequest(
         "kubectl delete statefulset kafka --cascade=orphan",
         "DELETE",
         "",
@@ -109,50 +113,56 @@ class AdmissionPolicyTest {
     server.delete(
         "kubectl delete deployment kafka-provision", objects.get("Deployment/kafka-provision"));
     for (String claim : List.of("data-kafka-1", "data-my-kafka-1", "data-kafka-two-1")) {
-      server.delete("kubectl delete pvc " + claim, claim(claim));
+      server.delete("kubectl delete pvc " + claim, createPvc(claim));
     }
-    server.delete("the same after kubectl annotate", deletable(claim("data-kafka-1")));
-    server.delete("kubectl delete pv of data-kafka-1", volume("kafka", "data-kafka-1", "Bound"));
     server.delete(
-        "a provisioner deletes the released pv", volume("kafka", "data-kafka-1", "Released"));
-    server.delete("kubectl delete pv of another", volume("other", "data-kafka-1", "Bound"));
-    server.delete("kubectl delete pv of none", object("v1", "PersistentVolume", "pv-1", ""));
+        "the same after kubectl annotate", withDeleteAnnotation(createPvc("data-kafka-1")));
+    server.delete(
+        "kubectl delete pv of data-kafka-1",
+        createPersistentVolume("kafka", "data-kafka-1", "Bound"));
+    server.delete(
+        "a provisioner deletes the released pv",
+        createPersistentVolume("kafka", "data-kafka-1", "Released"));
+    server.delete(
+        "kubectl delete pv of another", createPersistentVolume("other", "data-kafka-1", "Bound"));
+    server.delete("kubectl delete pv of none", createObject("v1", "PersistentVolume", "pv-1", ""));
     Map<String, Object> namespace = objects.get("Namespace/kafka");
     server.delete("kubectl delete namespace kafka", namespace);
-    server.delete("kubectl delete namespace kafka after annotate", deletable(namespace));
+    server.delete("kubectl delete namespace kafka after annotate", withDeleteAnnotation(namespace));
     Map<String, Object> terminating = new TreeMap<>(namespace);
     terminating.put(
         "metadata", Map.of("name", "kafka", "deletionTimestamp", "2026-12-24T00:00:00Z"));
     server.install(List.of(bundle), terminating);
-    server.delete("the namespace controller deletes claims", claim("data-kafka-1"));
+    server.delete("the namespace controller deletes claims", createPvc("data-kafka-1"));
     server.delete("the namespace controller deletes the statefulset", set);
     Golden.check(
         GROUP.resolve("commands.txt"),
-        server.decide().entrySet().stream()
+        server.evaluateRequests().entrySet().stream()
             .map(each -> each.getKey() + "\n  " + each.getValue() + "\n")
             .collect(Collectors.joining()));
   }
 
-  private static Map<String, Object> scale(long replicas) {
-    Map<String, Object> scale = object("autoscaling/v1", "Scale", "kafka", "kafka");
+  private static Map<String, Object> createScaleObject(long replicas) {
+    Map<String, Object> scale = createObject("autoscaling/v1", "Scale", "kafka", "kafka");
     // The API server omits zero replicas.
     scale.put("spec", replicas == 0 ? Map.of() : Map.of("replicas", replicas));
     scale.put("status", Map.of("selector", "kafka-k3s/cluster=kafka,kafka-k3s/pool=kafka"));
     return scale;
   }
 
-  private static Map<String, Object> claim(String name) {
-    return object("v1", "PersistentVolumeClaim", name, "kafka");
+  private static Map<String, Object> createPvc(String name) {
+    return createObject("v1", "PersistentVolumeClaim", name, "kafka");
   }
 
-  private static Map<String, Object> volume(String namespace, String claim, String phase) {
-    Map<String, Object> volume = object("v1", "PersistentVolume", "pv-1", "");
+  private static Map<String, Object> createPersistentVolume(
+      String namespace, String claim, String phase) {
+    Map<String, Object> volume = createObject("v1", "PersistentVolume", "pv-1", "");
     volume.put("spec", Map.of("claimRef", Map.of("namespace", namespace, "name", claim)));
     volume.put("status", Map.of("phase", phase));
     return volume;
   }
 
-  private static Map<String, Object> object(
+  private static Map<String, Object> createObject(
       String apiVersion, String kind, String name, String namespace) {
     Map<String, Object> object = new TreeMap<>();
     object.put("apiVersion", apiVersion);
@@ -164,7 +174,8 @@ class AdmissionPolicyTest {
     return object;
   }
 
-  private static Map<String, Object> with(Map<String, Object> object, String field, Object value) {
+  private static Map<String, Object> withSpecField(
+      Map<String, Object> object, String field, Object value) {
     Map<String, Object> copy = new TreeMap<>(object);
     Map<Object, Object> spec = new TreeMap<>((Map<?, ?>) object.get("spec"));
     spec.put(field, value);
@@ -172,11 +183,11 @@ class AdmissionPolicyTest {
     return copy;
   }
 
-  private static Map<String, Object> deletable(Map<String, Object> object) {
-    return annotated(object, Map.of("kafka-k3s/delete", "yes"));
+  private static Map<String, Object> withDeleteAnnotation(Map<String, Object> object) {
+    return withAnnotations(object, Map.of("kafka-k3s/delete", "yes"));
   }
 
-  private static Map<String, Object> annotated(
+  private static Map<String, Object> withAnnotations(
       Map<String, Object> object, Map<String, String> annotations) {
     Map<String, Object> copy = new TreeMap<>(object);
     Map<Object, Object> metadata = new TreeMap<>((Map<?, ?>) object.get("metadata"));
@@ -191,16 +202,18 @@ class AdmissionPolicyTest {
    */
   @Test
   void rolledBackPolicyProtectsNewerPools() throws Exception {
-    Bundle before = POOL.committed().get(0);
-    Map<String, Map<String, Object>> grown = ApiServer.objects(POOL.next().get(0));
+    Bundle before = POOL.compileBeforeChange().get(0);
+    Map<String, Map<String, Object>> grown =
+        ApiServer.parseObjects(POOL.compileAfterChange().get(0));
     server.install(List.of(before));
     Map<String, Object> set = grown.get("StatefulSet/kafka-more");
     server.delete("StatefulSet", set);
     server.delete("ConfigMap", grown.get("ConfigMap/kafka-more-config"));
-    server.delete("PersistentVolumeClaim", labelled(claim("data-kafka-more-1")));
-    server.request("scale", "UPDATE", "scale", scale(1), scale(2), Map.of());
-    server.update("patch", set, with(set, "replicas", 1L));
-    Map<String, String> decisions = server.decide();
+    server.delete("PersistentVolumeClaim", addClusterLabel(createPvc("data-kafka-more-1")));
+    server.addRequest(
+        "scale", "UPDATE", "scale", createScaleObject(1), createScaleObject(2), Map.of());
+    server.update("patch", set, withSpecField(set, "replicas", 1L));
+    Map<String, String> decisions = server.evaluateRequests();
     assertEquals(5, decisions.size());
     assertFalse(decisions.containsValue(ALLOWED), decisions.toString());
   }
@@ -208,15 +221,15 @@ class AdmissionPolicyTest {
   /** The commit that removes a pool includes a policy that allows the deletion. */
   @Test
   void allowsPruningAcceptedPoolRemoval() throws Exception {
-    Bundle grown = POOL.next().get(0);
-    Bundle removed = POOL.accepted("KK9505").get(0);
+    Bundle grown = POOL.compileAfterChange().get(0);
+    Bundle removed = POOL.compileRevertAccepting("KK9505").get(0);
     server.install(List.of(removed));
     for (String pruned : List.of("StatefulSet/kafka-more", "ConfigMap/kafka-more-config")) {
-      server.delete(pruned, ApiServer.objects(grown).get(pruned));
+      server.delete(pruned, ApiServer.parseObjects(grown).get(pruned));
     }
-    server.delete("kept", ApiServer.objects(grown).get("StatefulSet/kafka"));
-    server.delete("records", labelled(claim("data-kafka-more-1")));
-    Map<String, String> decisions = server.decide();
+    server.delete("kept", ApiServer.parseObjects(grown).get("StatefulSet/kafka"));
+    server.delete("records", addClusterLabel(createPvc("data-kafka-more-1")));
+    Map<String, String> decisions = server.evaluateRequests();
     assertEquals(ALLOWED, decisions.get("StatefulSet/kafka-more"));
     assertEquals(ALLOWED, decisions.get("ConfigMap/kafka-more-config"));
     assertNotEquals(ALLOWED, decisions.get("kept"));
@@ -229,7 +242,7 @@ class AdmissionPolicyTest {
    */
   @Test
   void policyHasFinalizerAndPruneProtection() throws Exception {
-    ApiServer.objects(POOL.committed().get(0)).forEach((id, object) -> {
+    ApiServer.parseObjects(POOL.compileBeforeChange().get(0)).forEach((id, object) -> {
       boolean isPolicy = id.startsWith("ValidatingAdmissionPolicy");
       Map<?, ?> metadata = (Map<?, ?>) object.get("metadata");
       assertEquals(
@@ -243,7 +256,7 @@ class AdmissionPolicyTest {
     });
   }
 
-  private static Map<String, Object> labelled(Map<String, Object> object) {
+  private static Map<String, Object> addClusterLabel(Map<String, Object> object) {
     Map<Object, Object> metadata = new TreeMap<>((Map<?, ?>) object.get("metadata"));
     metadata.put("labels", Map.of("kafka-k3s/cluster", "kafka"));
     object.put("metadata", metadata);
@@ -257,16 +270,16 @@ class AdmissionPolicyTest {
   @Test
   void allowsAcceptedRemovalOnlyOnce() throws Exception {
     TransitionCase growth = TransitionCase.of("grows-to-five").withPolicy();
-    Bundle five = growth.next().get(0);
-    Bundle three = growth.accepted("KK9504 KK9505").get(0);
-    Bundle again = growth.next(List.of(three)).get(0);
+    Bundle five = growth.compileAfterChange().get(0);
+    Bundle three = growth.compileRevertAccepting("KK9504 KK9505").get(0);
+    Bundle again = growth.compileAfterChange(List.of(three)).get(0);
     server.install(List.of(five));
     server.apply("accepted", five, three);
     server.apply("grown again", three, again);
     server.apply("reverted", again, three);
-    server.apply("reverted further", again, growth.committed().get(0));
+    server.apply("reverted further", again, growth.compileBeforeChange().get(0));
     Map<String, Set<Boolean>> allowed = new TreeMap<>();
-    server.decide().forEach((name, decision) -> {
+    server.evaluateRequests().forEach((name, decision) -> {
       if (!name.endsWith("Namespace")) {
         allowed
             .computeIfAbsent(name.substring(0, name.indexOf(',')), any -> new TreeSet<>())
@@ -292,8 +305,8 @@ class AdmissionPolicyTest {
         "{name: kafka-b, namespace: a}",
         "{name: b, namespace: a-kafka}")) {
       for (Bundle bundle :
-          TransitionCase.of("nothing").withPolicy().named(metadata).committed()) {
-        ApiServer.objects(bundle).keySet().stream()
+          TransitionCase.of("nothing").withPolicy().withMetadata(metadata).compileBeforeChange()) {
+        ApiServer.parseObjects(bundle).keySet().stream()
             .filter(id -> id.startsWith("ValidatingAdmissionPolicy/"))
             .forEach(names::add);
       }

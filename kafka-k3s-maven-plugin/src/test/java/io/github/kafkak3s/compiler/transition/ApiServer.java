@@ -36,13 +36,13 @@ final class ApiServer {
   /** Sets the bundles that are installed for the following requests. */
   void install(List<Bundle> bundles) {
     List<Map<String, Object>> all = new ArrayList<>();
-    bundles.forEach(bundle -> all.addAll(objects(bundle).values()));
+    bundles.forEach(bundle -> all.addAll(parseObjects(bundle).values()));
     install(all, ofKind(all, "Namespace"));
   }
 
   /** Installs the first bundle for the following requests, with the given Namespace object. */
   void install(List<Bundle> bundles, Map<String, Object> namespace) {
-    install(List.copyOf(objects(bundles.get(0)).values()), List.of(namespace));
+    install(List.copyOf(parseObjects(bundles.get(0)).values()), List.of(namespace));
   }
 
   private void install(List<Map<String, Object>> all, List<Map<String, Object>> namespaces) {
@@ -60,8 +60,8 @@ final class ApiServer {
 
   /** Adds an update request for every object that is in both bundles. */
   void apply(String name, Bundle before, Bundle after) {
-    Map<String, Map<String, Object>> old = objects(before);
-    objects(after).forEach((id, object) -> {
+    Map<String, Map<String, Object>> old = parseObjects(before);
+    parseObjects(after).forEach((id, object) -> {
       // Admission policies do not apply to policies or bindings.
       if (old.containsKey(id) && !id.startsWith("ValidatingAdmission")) {
         update(name + ", " + object.get("kind"), old.get(id), object);
@@ -71,12 +71,12 @@ final class ApiServer {
 
   /** Adds an update request. */
   void update(String name, Map<String, Object> old, Map<String, Object> object) {
-    request(name, "UPDATE", "", old, object, Map.of());
+    addRequest(name, "UPDATE", "", old, object, Map.of());
   }
 
   /** Adds a delete request. */
   void delete(String name, Map<String, Object> old) {
-    request(name, "DELETE", "", old, null, Map.of());
+    addRequest(name, "DELETE", "", old, null, Map.of());
   }
 
   /**
@@ -86,7 +86,7 @@ final class ApiServer {
    * @param old the existing object
    * @param object the new object; null for a deletion
    */
-  void request(
+  void addRequest(
       String name,
       String operation,
       String sub,
@@ -102,7 +102,7 @@ final class ApiServer {
     request.put("group", sub.equals("scale") ? "apps" : api.substring(0, Math.max(0, slash)));
     request.put("version", api.substring(slash + 1));
     request.put("kind", kind);
-    request.put("resource", sub.equals("scale") ? "statefulsets" : resource(kind));
+    request.put("resource", sub.equals("scale") ? "statefulsets" : pluralResourceName(kind));
     request.put("sub", sub);
     Map<?, ?> metadata = (Map<?, ?>) old.get("metadata");
     Object namespace = kind.equals("Namespace") ? metadata.get("name") : metadata.get("namespace");
@@ -119,13 +119,13 @@ final class ApiServer {
     all.add(request);
   }
 
-  private static String resource(String kind) {
+  private static String pluralResourceName(String kind) {
     String name = kind.toLowerCase(Locale.ROOT);
     return name.endsWith("y") ? name.substring(0, name.length() - 1) + "ies" : name + "s";
   }
 
   /** Returns the objects of a bundle by kind and name. */
-  static Map<String, Map<String, Object>> objects(Bundle bundle) {
+  static Map<String, Map<String, Object>> parseObjects(Bundle bundle) {
     Map<String, Map<String, Object>> objects = new TreeMap<>();
     bundle.files().forEach((file, text) -> {
       if (!file.equals(Bundle.KUSTOMIZATION)) {
@@ -145,12 +145,12 @@ final class ApiServer {
   }
 
   /** Evaluates all requests and returns the decisions by request name, in order. */
-  Map<String, String> decide() throws IOException, InterruptedException {
+  Map<String, String> evaluateRequests() throws IOException, InterruptedException {
     Path directory = Files.createDirectories(CaseFiles.forkDirectory("admission"));
     Path input = Files.writeString(directory.resolve("requests.json"), JsonWriter.write(inputs));
     Path output = directory.resolve("decisions.txt");
     Path errors = directory.resolve("errors.txt");
-    Process process = new ProcessBuilder(command())
+    Process process = new ProcessBuilder(evaluatorCommand())
         .redirectInput(input.toFile())
         .redirectOutput(output.toFile())
         .redirectError(errors.toFile())
@@ -164,7 +164,7 @@ final class ApiServer {
     return decisions;
   }
 
-  private static List<String> command() throws IOException {
+  private static List<String> evaluatorCommand() throws IOException {
     Optional<String> other = Optional.ofNullable(System.getProperty("kafka-k3s.admission"));
     return other.isPresent()
         ? List.of(other.get())

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * that directory.
  */
 record TransitionCase(Path file, List<String> before, List<String> after, String smallest) {
-  private static final Path GROUP = CaseFiles.group("transitions");
+  private static final Path GROUP = CaseFiles.groupDirectory("transitions");
 
   private static final String SMALLEST = """
       apiVersion: kafka-k3s/v1
@@ -71,50 +71,50 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
 
   /** Compares the output with the expected part of the file. */
   void check(String said) throws IOException {
-    Golden.check(file, text(before) + END + text(after) + END + said);
+    Golden.check(file, joinLines(before) + END + joinLines(after) + END + said);
   }
 
   /** Returns the bundles before the change. */
-  List<Bundle> committed() throws IOException {
+  List<Bundle> compileBeforeChange() throws IOException {
     return compile("before.yaml", LineEdits.apply(smallest, before), List.of());
   }
 
   /** Returns the bundles after the change. */
-  List<Bundle> next() throws IOException {
-    return next(committed());
+  List<Bundle> compileAfterChange() throws IOException {
+    return compileAfterChange(compileBeforeChange());
   }
 
   /** Returns the bundles after the change, compiled against the given committed bundles. */
-  List<Bundle> next(List<Bundle> committed) throws IOException {
+  List<Bundle> compileAfterChange(List<Bundle> committed) throws IOException {
     return compile(
         "after.yaml", LineEdits.apply(LineEdits.apply(smallest, before), after), committed);
   }
 
   /** Returns the bundles of a commit that reverts the change. */
-  List<Bundle> reverted() throws IOException {
-    return accepted("");
+  List<Bundle> compileRevert() throws IOException {
+    return compileRevertAccepting("");
   }
 
   /** Returns the bundles of a revert that accepts the given space-separated rule ids. */
-  List<Bundle> accepted(String rules) throws IOException {
-    return compile("before.yaml", LineEdits.apply(smallest, before), next(), rules);
+  List<Bundle> compileRevertAccepting(String rules) throws IOException {
+    return compile("before.yaml", LineEdits.apply(smallest, before), compileAfterChange(), rules);
   }
 
   /** Returns this case with the admission policy enabled. */
   TransitionCase withPolicy() {
-    return with("  version:", "  validatingAdmissionPolicy: true\n  version:");
+    return withReplacedText("  version:", "  validatingAdmissionPolicy: true\n  version:");
   }
 
   /** Returns this case with different cluster metadata. */
-  TransitionCase named(String metadata) {
-    return with("{name: kafka}", metadata);
+  TransitionCase withMetadata(String metadata) {
+    return withReplacedText("{name: kafka}", metadata);
   }
 
-  private TransitionCase with(String text, String other) {
+  private TransitionCase withReplacedText(String text, String other) {
     return new TransitionCase(file, before, after, smallest.replace(text, other));
   }
 
-  private static String text(List<String> lines) {
+  private static String joinLines(List<String> lines) {
     return String.join("\n", lines) + (lines.isEmpty() ? "" : "\n");
   }
 
@@ -126,7 +126,7 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   private static List<Bundle> compile(
       String name, String text, List<Bundle> committed, String accepted) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/project");
-    SortedMap<String, String> files = CaseFiles.texts(GROUP);
+    SortedMap<String, String> files = CaseFiles.readFiles(GROUP);
     files.keySet().removeIf(file -> file.endsWith(".txt"));
     files.put(name, text);
     CaseFiles.replace(project, files);
@@ -139,7 +139,7 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
         project,
         project.resolve(name),
         Optional.of(CommittedBundles.of(output, "deploy")
-            .accepting(committed.stream()
+            .withAcceptedChanges(committed.stream()
                 .collect(Collectors.toMap(Bundle::directory, bundle -> accepted)))),
         findings);
     assertEquals(List.of(), findings.sorted());

@@ -36,7 +36,7 @@ class TransitionsTest {
     Path output = Path.of("target/transitions").resolve(change.name()).toAbsolutePath();
     CaseFiles.replace(output, java.util.Map.of());
     commit(output, change);
-    List<Bundle> after = change.next();
+    List<Bundle> after = change.compileAfterChange();
     Findings findings = new Findings();
     BundleChanges changes =
         Transitions.compare(CommittedBundles.of(output, "deploy"), after, Set.of(), findings);
@@ -65,7 +65,7 @@ class TransitionsTest {
     Path configMap = output.resolve("kafka/kafka-configmap.yaml");
     Files.writeString(
         configMap, Files.readString(configMap).replace("data:\n", "<<<<<<< HEAD\ndata:\n"));
-    List<Finding> refused = findingsFor(output, change.committed(), Set.of());
+    List<Finding> refused = findingsFor(output, change.compileBeforeChange(), Set.of());
     assertFalse(refused.isEmpty());
     assertEquals("deploy/kafka/kafka-configmap.yaml", refused.get(0).place().file());
   }
@@ -84,7 +84,7 @@ class TransitionsTest {
             line + "\n",
             "<<<<<<< HEAD\n%s\n=======\n%s\n>>>>>>> other\n"
                 .formatted(line, line.replace(id, "aQvSInm6DzND4U0195N7DA"))));
-    List<Bundle> next = change.committed();
+    List<Bundle> next = change.compileBeforeChange();
     List<Finding> refused = findingsFor(output, next, Set.of());
     assertEquals(
         List.of(TransitionRules.CLUSTER_ID_CHANGE),
@@ -101,7 +101,7 @@ class TransitionsTest {
     int claims = text.indexOf("volumeClaimTemplates:");
     String cut = text.substring(0, text.indexOf("      spec:\n", claims));
     Files.writeString(statefulSet, cut);
-    Finding refused = findingsFor(output, change.next(), Set.of()).get(0);
+    Finding refused = findingsFor(output, change.compileAfterChange(), Set.of()).get(0);
     assertEquals(TransitionRules.STORAGE_SHRINK, refused.rule());
     assertEquals(cut.substring(0, claims).lines().count() + 1, refused.place().line());
   }
@@ -110,7 +110,7 @@ class TransitionsTest {
   @ValueSource(strings = {"broker-pools-restart", "other-class"})
   void toleratesTruncatedStatefulSet(String name, @TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of(name);
-    List<Bundle> next = change.next();
+    List<Bundle> next = change.compileAfterChange();
     commit(output, change);
     Path file = statefulSets(output).get(0);
     String text = Files.readString(file);
@@ -124,16 +124,16 @@ class TransitionsTest {
   @Test
   void treatsUncommittedClustersAsNew(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("becomes-an-environment");
-    List<Bundle> after = change.next();
+    List<Bundle> after = change.compileAfterChange();
     Set<String> all = after.stream().map(Bundle::directory).collect(Collectors.toSet());
-    assertEquals(all, added(output, after));
+    assertEquals(all, newClusterDirectories(output, after));
     commit(output, change);
-    assertNotEquals(all, added(output, after));
+    assertNotEquals(all, newClusterDirectories(output, after));
   }
 
   @Test
   void listsSecretsRequiredByNewCluster(@TempDir Path output) throws IOException {
-    List<Bundle> bundles = TransitionCase.of("users").committed();
+    List<Bundle> bundles = TransitionCase.of("users").compileBeforeChange();
     BundleChanges changes = Transitions.compare(
         CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings());
     assertEquals(
@@ -151,18 +151,18 @@ class TransitionsTest {
     String spaced = text.replaceAll("(?m)(quorum\\.voters=[^,\n]*),", "$1 , ");
     assertNotEquals(text, spaced);
     Files.writeString(configMap, spaced);
-    assertEquals(List.of(), findingsFor(output, change.committed(), Set.of()));
+    assertEquals(List.of(), findingsFor(output, change.compileBeforeChange(), Set.of()));
   }
 
   @Test
   void addsStepToRemoveControllersFromDynamicQuorum(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-five");
-    for (Bundle bundle : change.next()) {
+    for (Bundle bundle : change.compileAfterChange()) {
       CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
     }
     List<ManualStep> steps = Transitions.compare(
             CommittedBundles.of(output, "deploy"),
-            change.reverted(),
+            change.compileRevert(),
             Set.of("KK9504", "KK9505"),
             new Findings())
         .steps()
@@ -176,17 +176,19 @@ class TransitionsTest {
         steps.get(0).command());
     // No restart step: with two of five voters removed, no other controller may restart.
     // The provisioner unregisters the removed brokers, so that is not a manual step either.
-    assertEquals(List.of(TransitionRules.QUORUM_CHANGE),
+    assertEquals(
+        List.of(TransitionRules.QUORUM_CHANGE),
         steps.stream().map(ManualStep::rule).toList());
   }
 
   @Test
   void rejectsScaleDownThatLosesMajority(@TempDir Path output) throws IOException {
     TransitionCase change = TransitionCase.of("grows-to-three");
-    for (Bundle bundle : change.next()) {
+    for (Bundle bundle : change.compileAfterChange()) {
       CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
     }
-    Finding refused = findingsFor(output, change.reverted(), Set.of("KK9505")).get(0);
+    Finding refused =
+        findingsFor(output, change.compileRevert(), Set.of("KK9505")).get(0);
     assertEquals(TransitionRules.QUORUM_CHANGE, refused.rule());
     assertEquals(
         "keep at least 3 controllers; to continue anyway: -Dkafka-k3s.accept=KK9504",
@@ -199,7 +201,10 @@ class TransitionsTest {
     TransitionCase change = TransitionCase.of("objects-removed");
     commit(output, change);
     String command = Transitions.compare(
-            CommittedBundles.of(output, "deploy"), change.next(), Set.of(), new Findings())
+            CommittedBundles.of(output, "deploy"),
+            change.compileAfterChange(),
+            Set.of(),
+            new Findings())
         .deletions()
         .get("kafka");
     assertTrue(command.contains("deployment/kafka-exporter"), command);
@@ -208,7 +213,7 @@ class TransitionsTest {
     assertFalse(command.contains("secret"), command);
   }
 
-  private static Set<String> added(Path output, List<Bundle> bundles) {
+  private static Set<String> newClusterDirectories(Path output, List<Bundle> bundles) {
     return Transitions.compare(
             CommittedBundles.of(output, "deploy"), bundles, Set.of(), new Findings())
         .added();
@@ -226,12 +231,13 @@ class TransitionsTest {
     Files.writeString(
         set, Files.readString(set).replaceFirst("\\n  replicas: \\d+", "\n  replicas: 0"));
     Findings findings = new Findings();
-    Transitions.compare(CommittedBundles.of(output, "deploy"), change.next(), Set.of(), findings);
+    Transitions.compare(
+        CommittedBundles.of(output, "deploy"), change.compileAfterChange(), Set.of(), findings);
     assertFalse(findings.sorted().toString().contains("together with TLS"));
   }
 
   private static void commit(Path output, TransitionCase change) throws IOException {
-    for (Bundle bundle : change.committed()) {
+    for (Bundle bundle : change.compileBeforeChange()) {
       CaseFiles.replace(output.resolve(bundle.directory()), bundle.files());
     }
   }

@@ -50,7 +50,7 @@ class AuthorityTest {
   @EnumSource(KeyKind.class)
   void certificateHasRequestedNamesAndValidatesOnlyAgainstItsCa(KeyKind kind) throws Exception {
     Instant now = Instant.now();
-    Authority authority = Authority.ofTests(kind);
+    Authority authority = Authority.createForTests(kind);
     X500Principal subject = new X500Principal("CN=kafka-broker,O=Example");
     List<String> names =
         IntStream.range(0, 40).mapToObj(i -> "kafka-" + i + ".kafka.svc").toList();
@@ -58,7 +58,7 @@ class AuthorityTest {
     X509Certificate certificate = identity.chain().get(0);
 
     validate(identity, authority, now);
-    Authority other = authority.another();
+    Authority other = authority.createUnrelatedCaWithSameName();
     assertThrows(CertPathValidatorException.class, () -> validate(identity, other, now));
 
     assertEquals(subject, certificate.getSubjectX500Principal());
@@ -78,7 +78,7 @@ class AuthorityTest {
   @Test
   void testCertificatesAreValidForOneDay() throws Exception {
     Instant now = Instant.now();
-    Authority authority = Authority.ofTests(KeyKind.EC);
+    Authority authority = Authority.createForTests(KeyKind.EC);
     X509Certificate certificate = authority
         .issue(new X500Principal("CN=a"), List.of("a"), List.of())
         .chain()
@@ -95,7 +95,7 @@ class AuthorityTest {
 
   @Test
   void sanExtensionIsCriticalWhenSubjectIsEmpty() throws Exception {
-    Authority authority = Authority.ofTests(KeyKind.EC);
+    Authority authority = Authority.createForTests(KeyKind.EC);
     Identity identity = authority.issue(new X500Principal(""), List.of("kafka"), List.of());
     X509Certificate certificate = identity.chain().get(0);
     validate(identity, authority, Instant.now());
@@ -105,7 +105,7 @@ class AuthorityTest {
 
   @Test
   void serialNumbersAreUniqueAndPositive() throws Exception {
-    Authority authority = Authority.ofTests(KeyKind.EC);
+    Authority authority = Authority.createForTests(KeyKind.EC);
     X500Principal subject = new X500Principal("CN=a");
     X509Certificate one = authority.issue(subject, List.of(), List.of()).chain().get(0);
     X509Certificate other =
@@ -121,7 +121,7 @@ class AuthorityTest {
   @ParameterizedTest
   @EnumSource(KeyKind.class)
   void certificatesHaveKeyUsageAndKeyIdentifiers(KeyKind kind) throws Exception {
-    Authority authority = Authority.ofTests(kind);
+    Authority authority = Authority.createForTests(kind);
     X500Principal name = new X500Principal("CN=a");
     X509Certificate own = authority.certificate();
     X509Certificate node =
@@ -148,7 +148,7 @@ class AuthorityTest {
 
   @Test
   void certificatesNeverOutliveTheirCa() throws Exception {
-    Authority authority = Authority.lasting("orders");
+    Authority authority = Authority.createForCluster("orders");
     X509Certificate node = authority
         .issue(new X500Principal("CN=orders"), List.of("a"), List.of())
         .chain()
@@ -159,7 +159,7 @@ class AuthorityTest {
     // encoding.
     authority.certificate().checkValidity(Date.from(now.plus(Duration.ofDays(30 * 365 - 1))));
 
-    Authority ofTests = Authority.ofTests(KeyKind.RSA);
+    Authority ofTests = Authority.createForTests(KeyKind.RSA);
     Identity identity = ofTests.identity();
     Authority read = Authority.read(identity.chainPem(), identity.keyPem(Optional.empty()));
     assertEquals(
@@ -172,16 +172,16 @@ class AuthorityTest {
 
   @Test
   void rejectsKeyOfAnotherCa() throws Exception {
-    String certificate = Authority.ofTests(KeyKind.EC).identity().chainPem();
+    String certificate = Authority.createForTests(KeyKind.EC).identity().chainPem();
     for (KeyKind kind : KeyKind.values()) {
-      String key = Authority.ofTests(kind).identity().keyPem(Optional.empty());
+      String key = Authority.createForTests(kind).identity().keyPem(Optional.empty());
       assertThrows(GeneralSecurityException.class, () -> Authority.read(certificate, key));
     }
   }
 
   @Test
   void caReadFromPemIssuesValidCertificates() throws Exception {
-    Authority authority = Authority.lasting("orders");
+    Authority authority = Authority.createForCluster("orders");
     Identity own = authority.identity();
     Authority read = Authority.read(own.chainPem(), own.keyPem(Optional.empty()));
     assertEquals(authority.certificate(), read.certificate());

@@ -16,7 +16,8 @@ class EnvironmentAdviceHelpTest {
 
   private static Finding adviseDev(String pointer, String help) {
     Place place = new Place("kafka.yaml", 1, 1, pointer);
-    return ADVICE.of(new Finding(InputRules.WRONG_TYPE, place, "message", help), List.of("dev"), 1);
+    return ADVICE.limitHelpToEnvironments(
+        new Finding(InputRules.WRONG_TYPE, place, "message", help), List.of("dev"), 1);
   }
 
   @ParameterizedTest

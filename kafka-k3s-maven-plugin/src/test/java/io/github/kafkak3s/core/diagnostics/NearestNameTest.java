@@ -41,7 +41,7 @@ class NearestNameTest {
   })
   void suggestsNameForTypo(String written, String meant) {
     assertEquals(Optional.of(meant), NearestName.of(written, FIELDS));
-    assertEquals("did you mean \"" + meant + "\"?", NearestName.hint(written, FIELDS));
+    assertEquals("did you mean \"" + meant + "\"?", NearestName.didYouMeanHint(written, FIELDS));
   }
 
   @ParameterizedTest
@@ -49,7 +49,7 @@ class NearestNameTest {
   void suggestsNothingForDistantName(String written) {
     assertEquals(
         Optional.empty(), NearestName.of(written, List.of("metadata", "kind", "nodePools")));
-    assertEquals("", NearestName.hint(written, List.of("metadata", "kind", "nodePools")));
+    assertEquals("", NearestName.didYouMeanHint(written, List.of("metadata", "kind", "nodePools")));
   }
 
   @ParameterizedTest

@@ -16,19 +16,19 @@ class BrokerConfigTest {
   @Test
   void usesReleaseSpecificDefaults() {
     String option = "num.recovery.threads.per.data.dir";
-    assertEquals(1, of("3.9.2", Map.of()).number(option));
-    assertEquals(2, of("4.0.0", Map.of()).number(option));
-    assertEquals(8, of("4.0.0", Map.of(option, " 8")).number(option));
-    assertEquals(2, of("4.0.0", Map.of(option, "many")).number(option));
-    assertEquals("", of("4.0.0", Map.of()).text("broker.rack"));
+    assertEquals(1, of("3.9.2", Map.of()).longValue(option));
+    assertEquals(2, of("4.0.0", Map.of()).longValue(option));
+    assertEquals(8, of("4.0.0", Map.of(option, " 8")).longValue(option));
+    assertEquals(2, of("4.0.0", Map.of(option, "many")).longValue(option));
+    assertEquals("", of("4.0.0", Map.of()).stringValue("broker.rack"));
   }
 
   @Test
   void topicFallsBackToBrokerValue() {
     BrokerConfig broker = of("4.3.1", Map.of("log.retention.bytes", "7"));
-    assertEquals(7, broker.number(Map.of(), "retention.bytes"));
-    assertEquals(9, broker.number(Map.of("retention.bytes", "9"), "retention.bytes"));
-    assertEquals(604_800_000, broker.number(Map.of(), "retention.ms"));
+    assertEquals(7, broker.longValue(Map.of(), "retention.bytes"));
+    assertEquals(9, broker.longValue(Map.of("retention.bytes", "9"), "retention.bytes"));
+    assertEquals(604_800_000, broker.longValue(Map.of(), "retention.ms"));
   }
 
   @Test

@@ -44,7 +44,7 @@ class ClientOptionsTest {
           "sasl.username": "shop",
           "sasl.password": "a\\"b"
         }
-        """, PASSWORD.librdkafka());
+        """, PASSWORD.toLibrdkafkaJson());
   }
 
   @Test
@@ -72,7 +72,7 @@ class ClientOptionsTest {
                 "chain",
                 "ssl.keystore.key",
                 "key")
-            .librdkafka());
+            .toLibrdkafkaJson());
   }
 
   @Test
@@ -97,7 +97,7 @@ class ClientOptionsTest {
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required"
                     + " clientId=\"shop\" clientSecret=\"${env:OAUTH_CLIENT_SECRET}\";")
-            .librdkafka());
+            .toLibrdkafkaJson());
   }
 
   private static final String SECRET = "\"${env:OAUTH_CLIENT_SECRET}\"";
@@ -110,7 +110,8 @@ class ClientOptionsTest {
   void convertsEnvironmentReferencesForSpring() {
     ClientOptions token = of(
         "sasl.jaas.config", "Module required clientSecret=" + SECRET + ";", "a", "$5 ${env:b-c}");
-    Map<String, String> spring = PropertiesText.parse(token.spring()).toMap();
+    Map<String, String> spring =
+        PropertiesText.parse(token.toSpringProperties()).toMap();
     assertEquals(
         "Module required clientSecret=\"${OAUTH_CLIENT_SECRET}\";",
         spring.get("spring.kafka.properties.sasl.jaas.config"));
@@ -123,19 +124,20 @@ class ClientOptionsTest {
    */
   @Test
   void wrapsProviderCaForLibrdkafka() throws Exception {
-    String pem = Identity.pem(Authority.ofTests(KeyKind.RSA).certificate())
-        + Identity.pem(Authority.ofTests(KeyKind.EC).certificate());
+    String pem = Identity.toPem(Authority.createForTests(KeyKind.RSA).certificate())
+        + Identity.toPem(Authority.createForTests(KeyKind.EC).certificate());
     String json = of(
             "sasl.jaas.config",
             "Module required clientId=\"shop\" ssl.truststore.certificates=\"%s\";"
                 .formatted(pem.strip().replaceAll("\\s+", " ")))
-        .librdkafka();
+        .toLibrdkafkaJson();
     assertTrue(json.contains(pem.replace("\n", "\\n")), json);
   }
 
   @Test
   void usesSpringKeyForBootstrapServers() {
-    Map<String, String> spring = PropertiesText.parse(PASSWORD.spring()).toMap();
+    Map<String, String> spring =
+        PropertiesText.parse(PASSWORD.toSpringProperties()).toMap();
     assertEquals(PASSWORD.bootstrapServers(), spring.remove("spring.kafka.bootstrap-servers"));
     Map<String, String> others = new LinkedHashMap<>();
     spring.forEach(

@@ -34,13 +34,13 @@ class ClusterIdsTest {
       @ForAll @AlphaChars String name,
       @ForAll @AlphaChars String environment) {
     String id = ClusterIds.derive(namespace, name, environment);
-    assertEquals(Optional.empty(), ClusterIds.problem(id));
+    assertEquals(Optional.empty(), ClusterIds.findProblem(id));
     assertNotEquals(id, ClusterIds.derive(namespace, name, environment + "2"));
   }
 
   @Property
   void randomIdsAreValid(@ForAll long seed) {
-    assertEquals(Optional.empty(), ClusterIds.problem(ClusterIds.random(new Random(seed))));
+    assertEquals(Optional.empty(), ClusterIds.findProblem(ClusterIds.random(new Random(seed))));
   }
 
   @Test
@@ -81,25 +81,25 @@ class ClusterIdsTest {
   void rejectsMalformedIds(String id) {
     assertEquals(
         Optional.of("is not 16 bytes in base64url (22 characters, no padding)"),
-        ClusterIds.problem(id));
+        ClusterIds.findProblem(id));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"q3mBf0RzTkSVh7nXw2LdYB", "q3mBf0RzTkSVh7nXw2LdYA=="})
   void suggestsCanonicalFormOfId(String id) {
     assertEquals(
-        Optional.of("is q3mBf0RzTkSVh7nXw2LdYA as Kafka writes it"), ClusterIds.problem(id));
+        Optional.of("is q3mBf0RzTkSVh7nXw2LdYA as Kafka writes it"), ClusterIds.findProblem(id));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAQ"})
   void rejectsReservedIds(String id) {
-    assertEquals(Optional.of("is reserved by Kafka"), ClusterIds.problem(id));
+    assertEquals(Optional.of("is reserved by Kafka"), ClusterIds.findProblem(id));
   }
 
   @Test
   void rejectsLeadingHyphen() {
-    assertTrue(ClusterIds.problem("-3mBf0RzTkSVh7nXw2LdYA").orElseThrow().contains("hyphen"));
+    assertTrue(ClusterIds.findProblem("-3mBf0RzTkSVh7nXw2LdYA").orElseThrow().contains("hyphen"));
   }
 
   @ParameterizedTest
@@ -111,11 +111,11 @@ class ClusterIdsTest {
         "oUl0u_8RQBym0t93b891HA"
       })
   void rejectsWellKnownIds(String id) {
-    assertTrue(ClusterIds.problem(id).orElseThrow().endsWith("would share it"));
+    assertTrue(ClusterIds.findProblem(id).orElseThrow().endsWith("would share it"));
   }
 
   @Test
   void acceptsValidId() {
-    assertEquals(Optional.empty(), ClusterIds.problem("q3mBf0RzTkSVh7nXw2LdYA"));
+    assertEquals(Optional.empty(), ClusterIds.findProblem("q3mBf0RzTkSVh7nXw2LdYA"));
   }
 }

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 class JaasTextTest {
   private static Optional<Fault> fault(String file) {
-    return JaasText.file(file).orElseThrow().fault();
+    return JaasText.parseFile(file).orElseThrow().fault();
   }
 
   @Test
   void parsesSectionsModulesAndOptions() {
-    JaasText text = JaasText.file(
+    JaasText text = JaasText.parseFile(
             "/* who */ client.KafkaServer {\n a.B required // one\n user_a=\"x;y\" z=w; };")
         .orElseThrow();
     assertEquals(Optional.empty(), text.fault());

@@ -68,7 +68,7 @@ class KafkaImageTest {
     KafkaImage image = KafkaImage.of(repository);
     assertEquals(
         List.of(user, java, shell),
-        List.of(image.user(tag).orElse(""), image.java(tag), image.shell(tag)));
+        List.of(image.userId(tag).orElse(""), image.oldestJavaVersion(tag), image.shell(tag)));
   }
 
   /** A misspelled key in images.txt would otherwise be ignored silently. */
@@ -91,18 +91,18 @@ class KafkaImageTest {
 
   @Test
   void supportsOnlyApacheAndCpKafkaImages() {
-    assertEquals(Optional.of(APACHE), KafkaImage.ofCluster("harbor.lan/hub/apache/kafka"));
-    assertEquals(Optional.of(CONFLUENT), KafkaImage.ofCluster("confluentinc/cp-kafka"));
+    assertEquals(Optional.of(APACHE), KafkaImage.findIfSupported("harbor.lan/hub/apache/kafka"));
+    assertEquals(Optional.of(CONFLUENT), KafkaImage.findIfSupported("confluentinc/cp-kafka"));
     for (String other :
         List.of("apache/kafka-native", "confluentinc/cp-server", "bitnami/kafka", "own/kafka")) {
-      assertEquals(Optional.empty(), KafkaImage.ofCluster(other));
+      assertEquals(Optional.empty(), KafkaImage.findIfSupported(other));
     }
   }
 
   @Test
   void resolvesToolPaths() {
-    assertEquals("/opt/kafka/bin/kafka-storage.sh", APACHE.tool("kafka-storage"));
-    assertEquals("/usr/bin/kafka-storage", CONFLUENT.tool("kafka-storage"));
+    assertEquals("/opt/kafka/bin/kafka-storage.sh", APACHE.toolPath("kafka-storage"));
+    assertEquals("/usr/bin/kafka-storage", CONFLUENT.toolPath("kafka-storage"));
   }
 
   @ParameterizedTest
@@ -115,13 +115,13 @@ class KafkaImageTest {
     "8.3.0, 4.3"
   })
   void mapsConfluentTagToKafkaVersion(String tag, String line) {
-    assertEquals(Optional.of(line), CONFLUENT.kafkaLine(tag));
+    assertEquals(Optional.of(line), CONFLUENT.kafkaMinorVersion(tag));
   }
 
   @ParameterizedTest
   @CsvSource({"latest", "latest-ubi9", "9.7.0", "8", "8.10.0", "''"})
   void returnsNoVersionForUnknownTag(String tag) {
-    assertEquals(Optional.empty(), CONFLUENT.kafkaLine(tag));
+    assertEquals(Optional.empty(), CONFLUENT.kafkaMinorVersion(tag));
   }
 
   @Test

@@ -17,9 +17,9 @@ class KafkaReleasesTest {
    * Returns the latest known patch of a minor version, or the latest release if {@code line} is
    * empty.
    */
-  private static KafkaRelease last(String line) {
+  private static KafkaRelease latestPatchOf(String line) {
     return KafkaReleases.all().stream()
-        .filter(release -> line.isEmpty() || release.line().equals(line))
+        .filter(release -> line.isEmpty() || release.minorVersion().equals(line))
         .reduce((one, other) -> other)
         .orElseThrow();
   }
@@ -43,9 +43,9 @@ class KafkaReleasesTest {
   void newerPatchUsesLatestKnownCatalogue(String version, String line) {
     KafkaRelease release = KafkaReleases.find(version).orElseThrow();
     assertEquals(version, release.version());
-    assertEquals(last(line).version(), release.catalogue());
+    assertEquals(latestPatchOf(line).version(), release.catalogue());
     assertFalse(release.isKnown());
-    assertEquals(last(line).metadataVersion(), release.metadataVersion());
+    assertEquals(latestPatchOf(line).metadataVersion(), release.metadataVersion());
   }
 
   @ParameterizedTest
@@ -69,24 +69,24 @@ class KafkaReleasesTest {
     "'', ''"
   })
   void suggestsNearestRelease(String version, String line) {
-    assertEquals(last(line), KafkaReleases.nearest(version));
+    assertEquals(latestPatchOf(line), KafkaReleases.nearest(version));
   }
 
   @Test
   void listsSupportedReleaseRanges() {
     List<String> first = KafkaReleases.all().stream()
         .filter(release -> release.version().endsWith(".0"))
-        .map(release -> last(release.line()).equals(release)
+        .map(release -> latestPatchOf(release.minorVersion()).equals(release)
             ? release.version()
-            : release.version() + " to " + last(release.line()).version())
+            : release.version() + " to " + latestPatchOf(release.minorVersion()).version())
         .toList();
-    assertEquals(String.join(", ", first), KafkaReleases.supported());
+    assertEquals(String.join(", ", first), KafkaReleases.describeSupportedRanges());
   }
 
   @Test
   void comparesVersionsNumerically() {
     KafkaRelease ten = new KafkaRelease("4.10.0", "4.10.0", "4.10-IV0");
     assertEquals(1, Integer.signum(ten.compareTo(KafkaReleases.find("4.4.0").orElseThrow())));
-    assertEquals("4.10", ten.line());
+    assertEquals("4.10", ten.minorVersion());
   }
 }

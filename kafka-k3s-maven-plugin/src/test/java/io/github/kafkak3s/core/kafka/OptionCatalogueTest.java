@@ -32,7 +32,9 @@ class OptionCatalogueTest {
           release.has(Threshold.LOG4J2), catalogue.names(GROUP).size() > 3, release.version());
       assertEquals(
           release.has(Threshold.SHARE_GROUPS),
-          catalogue.broker("share.coordinator.state.topic.replication.factor").isPresent(),
+          catalogue
+              .findBrokerProperty("share.coordinator.state.topic.replication.factor")
+              .isPresent(),
           release.version());
       for (OptionKind kind : OptionKind.values()) {
         assertEquals(
@@ -53,7 +55,7 @@ class OptionCatalogueTest {
         for (KafkaOption option : catalogue.options(kind)) {
           assertEquals(
               Optional.empty(),
-              option.defaultValue().flatMap(option::problem),
+              option.defaultValue().flatMap(option::findProblem),
               release.version() + " " + option);
         }
       }
@@ -62,11 +64,12 @@ class OptionCatalogueTest {
 
   @Test
   void exposesTypeDefaultAndBrokerName() {
-    KafkaOption option = of("4.3.1").broker("min.insync.replicas").orElseThrow();
+    KafkaOption option = of("4.3.1").findBrokerProperty("min.insync.replicas").orElseThrow();
     assertEquals(Type.INT, option.type());
     assertEquals(Optional.of("1"), option.defaultValue());
     assertFalse(option.isPassword());
-    assertTrue(of("4.3.1").broker("ssl.keystore.password").orElseThrow().isPassword());
+    assertTrue(
+        of("4.3.1").findBrokerProperty("ssl.keystore.password").orElseThrow().isPassword());
     assertEquals(
         Optional.of("log.retention.ms"),
         of("4.3.1").option(TOPIC, "retention.ms").orElseThrow().brokerName());
@@ -96,8 +99,8 @@ class OptionCatalogueTest {
         "principal.builder.class | `` | `the name of a class is missing (CLASS)`"
       })
   void explainsInvalidValues(String name, String value, String problem) {
-    KafkaOption option = of("4.3.1").broker(name).orElseThrow();
-    assertEquals(problem, option.problem(value).orElse(""));
+    KafkaOption option = of("4.3.1").findBrokerProperty(name).orElseThrow();
+    assertEquals(problem, option.findProblem(value).orElse(""));
   }
 
   @ParameterizedTest
@@ -115,43 +118,55 @@ class OptionCatalogueTest {
         "principal.builder.class | com.example.Builder"
       })
   void acceptsValidValues(String name, String value) {
-    assertEquals(Optional.empty(), of("4.3.1").broker(name).orElseThrow().problem(value));
+    assertEquals(
+        Optional.empty(), of("4.3.1").findBrokerProperty(name).orElseThrow().findProblem(value));
   }
 
   @Test
   void rejectsVariableWithoutProvider() {
-    assertTrue(of("4.3.1").broker("node.id").orElseThrow().problem("${NODE_ID}").isPresent());
+    assertTrue(of("4.3.1")
+        .findBrokerProperty("node.id")
+        .orElseThrow()
+        .findProblem("${NODE_ID}")
+        .isPresent());
   }
 
   @Test
   void sanitizesAndTruncatesQuotedValues() {
-    KafkaOption option = of("4.3.1").broker("node.id").orElseThrow();
-    String problem = option.problem("a\n\u001b" + "x".repeat(100_000)).orElseThrow();
+    KafkaOption option = of("4.3.1").findBrokerProperty("node.id").orElseThrow();
+    String problem = option.findProblem("a\n\u001b" + "x".repeat(100_000)).orElseThrow();
     assertTrue(problem.startsWith("\"a??xxx") && problem.length() < 100, problem);
   }
 
   @Test
   void validatesPerRelease() {
     String empty = "a,,b";
-    assertEquals(Optional.empty(), of("4.1.2").broker("log.dirs").orElseThrow().problem(empty));
-    assertTrue(of("4.2.2").broker("log.dirs").orElseThrow().problem(empty).isPresent());
-    KafkaOption version = of("3.9.2").broker("inter.broker.protocol.version").orElseThrow();
-    assertEquals(Optional.empty(), version.problem("3.9.1"));
-    assertEquals(Optional.empty(), version.problem("3.9-IV0"));
-    assertTrue(version.problem("4.7").isPresent());
+    assertEquals(
+        Optional.empty(),
+        of("4.1.2").findBrokerProperty("log.dirs").orElseThrow().findProblem(empty));
+    assertTrue(of("4.2.2")
+        .findBrokerProperty("log.dirs")
+        .orElseThrow()
+        .findProblem(empty)
+        .isPresent());
+    KafkaOption version =
+        of("3.9.2").findBrokerProperty("inter.broker.protocol.version").orElseThrow();
+    assertEquals(Optional.empty(), version.findProblem("3.9.1"));
+    assertEquals(Optional.empty(), version.findProblem("3.9-IV0"));
+    assertTrue(version.findProblem("4.7").isPresent());
   }
 
   @Test
   void validatesGroupAndTopicProperties() {
     KafkaOption reset = of("4.3.1").option(GROUP, "share.auto.offset.reset").orElseThrow();
-    assertEquals(Optional.empty(), reset.problem("by_duration:PT1H"));
-    assertTrue(reset.problem("by_duration:-PT1H").isPresent());
-    assertTrue(reset.problem("none").isPresent());
+    assertEquals(Optional.empty(), reset.findProblem("by_duration:PT1H"));
+    assertTrue(reset.findProblem("by_duration:-PT1H").isPresent());
+    assertTrue(reset.findProblem("none").isPresent());
     KafkaOption throttled =
         of("4.3.1").option(TOPIC, "leader.replication.throttled.replicas").orElseThrow();
-    assertEquals(Optional.empty(), throttled.problem("*"));
-    assertEquals(Optional.empty(), throttled.problem("0:1,1:2"));
-    assertTrue(throttled.problem("0:a").isPresent());
+    assertEquals(Optional.empty(), throttled.findProblem("*"));
+    assertEquals(Optional.empty(), throttled.findProblem("0:1,1:2"));
+    assertTrue(throttled.findProblem("0:a").isPresent());
   }
 
   @ParameterizedTest
@@ -229,7 +244,7 @@ class OptionCatalogueTest {
   void validatesPerListenerValues() {
     OptionStatus found =
         of("4.3.1").status(BROKER, "listener.name.client.ssl.client.auth", Map.of());
-    assertTrue(found.option().orElseThrow().problem("maybe").isPresent());
+    assertTrue(found.option().orElseThrow().findProblem("maybe").isPresent());
   }
 
   @Test

@@ -38,13 +38,13 @@ class PrincipalRulesTest {
     SslPrincipalMapper kafka = SslPrincipalMapper.fromRules(rules);
     for (String subject : SUBJECTS) {
       assertEquals(
-          named(kafka, subject),
-          new PrincipalRules(rules).name(new X500Principal(subject)),
+          mapWithKafka(kafka, subject),
+          new PrincipalRules(rules).principalNameOf(new X500Principal(subject)),
           subject);
     }
   }
 
-  private static Optional<String> named(SslPrincipalMapper kafka, String subject) {
+  private static Optional<String> mapWithKafka(SslPrincipalMapper kafka, String subject) {
     try {
       return Optional.of(kafka.getName(subject));
     } catch (IOException e) {
@@ -57,8 +57,8 @@ class PrincipalRulesTest {
   void derivedSubjectsMapBackInKafka(String rules) {
     SslPrincipalMapper kafka = SslPrincipalMapper.fromRules(rules);
     Optional<X500Principal> subject = new PrincipalRules(rules).subjectOf("kafka");
-    subject.ifPresent(
-        found -> assertEquals(Optional.of("kafka"), named(kafka, found.getName()), found::getName));
+    subject.ifPresent(found ->
+        assertEquals(Optional.of("kafka"), mapWithKafka(kafka, found.getName()), found::getName));
   }
 
   private static String subjectOf(String rules, String name) {
@@ -92,14 +92,16 @@ class PrincipalRulesTest {
   void abortsCatastrophicBacktracking() {
     PrincipalRules rules = new PrincipalRules("RULE:^CN=(([a-z]+)*)*!$/$1/");
     X500Principal subject = new X500Principal("CN=" + "a".repeat(60));
-    assertEquals(Optional.empty(), rules.name(subject));
+    assertEquals(Optional.empty(), rules.principalNameOf(subject));
   }
 
   @Test
   void brokenPatternMatchesNothing() {
     assertEquals(
-        Optional.empty(), new PrincipalRules("RULE:^CN=(/$1/").name(new X500Principal("CN=a")));
+        Optional.empty(),
+        new PrincipalRules("RULE:^CN=(/$1/").principalNameOf(new X500Principal("CN=a")));
     assertEquals(
-        Optional.empty(), new PrincipalRules("RULE:^CN=a$/$1/").name(new X500Principal("CN=a")));
+        Optional.empty(),
+        new PrincipalRules("RULE:^CN=a$/$1/").principalNameOf(new X500Principal("CN=a")));
   }
 }

@@ -19,7 +19,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class PropertiesTextTest {
-  private static Map<String, String> javasView(String text) throws IOException {
+  private static Map<String, String> parseWithJavaProperties(String text) throws IOException {
     Properties properties = new Properties();
     properties.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     Map<String, String> map = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ class PropertiesTextTest {
   @Property
   void writtenPropertiesRoundTrip(@ForAll Map<String, String> options) throws IOException {
     String text = PropertiesText.write(options);
-    assertEquals(options, javasView(text));
+    assertEquals(options, parseWithJavaProperties(text));
     assertEquals(options, PropertiesText.parse(text).toMap());
     assertEquals(options.size(), text.lines().count());
     assertTrue(text.chars().allMatch(c -> c == '\n' || c >= ' ' && c <= '~'));
@@ -52,7 +52,7 @@ class PropertiesTextTest {
     PropertiesText ours = PropertiesText.parse(text);
     Map<String, String> javas;
     try {
-      javas = javasView(text);
+      javas = parseWithJavaProperties(text);
     } catch (IllegalArgumentException e) {
       return;
     }

@@ -18,12 +18,12 @@ class DurationsTest {
     "1h0m0s, 1h0m0s"
   })
   void formatsLikeGo(String text, String canonical) {
-    assertEquals(Optional.of(canonical), Durations.canonical(text));
+    assertEquals(Optional.of(canonical), Durations.toCanonicalForm(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "h", "1d", "1m1h", "1.5h", "-1h", "99999999999h", "1h 2m"})
   void returnsEmptyForUnsupportedFormats(String text) {
-    assertEquals(Optional.empty(), Durations.canonical(text));
+    assertEquals(Optional.empty(), Durations.toCanonicalForm(text));
   }
 }

@@ -37,11 +37,11 @@ class NamesTest {
   })
   void validatesNameSyntax(String what, String text, boolean isRight) {
     Function<String, Optional<String>> check = switch (what) {
-      case "label" -> Names::dnsLabel;
-      case "subdomain" -> Names::dnsSubdomain;
-      case "value" -> Names::labelValue;
-      case "key" -> Names::key;
-      default -> Names::portName;
+      case "label" -> Names::checkDnsLabel;
+      case "subdomain" -> Names::checkDnsSubdomain;
+      case "value" -> Names::checkLabelValue;
+      case "key" -> Names::checkLabelKey;
+      default -> Names::checkPortName;
     };
     assertEquals(isRight, check.apply(text).isEmpty(), text);
   }

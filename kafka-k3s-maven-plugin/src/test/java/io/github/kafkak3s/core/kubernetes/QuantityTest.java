@@ -47,7 +47,7 @@ class QuantityTest {
     "1500, 1500"
   })
   void canonicalFormMatchesKubernetes(String text, String canonical) {
-    assertEquals(canonical, Quantity.of(text).canonical());
+    assertEquals(canonical, Quantity.of(text).toCanonicalForm());
   }
 
   @ParameterizedTest
@@ -66,8 +66,8 @@ class QuantityTest {
     String[] suffixes = {"", "m", "k", "M", "G", "Ki", "Mi", "Gi", "e0", "e3", "e6", "u", "n", "e-3"
     };
     Quantity quantity = Quantity.of(mantissa + suffixes[suffix]);
-    Quantity again = Quantity.of(quantity.canonical());
+    Quantity again = Quantity.of(quantity.toCanonicalForm());
     assertEquals(0, again.compareTo(quantity));
-    assertEquals(quantity.canonical(), again.canonical());
+    assertEquals(quantity.toCanonicalForm(), again.toCanonicalForm());
   }
 }

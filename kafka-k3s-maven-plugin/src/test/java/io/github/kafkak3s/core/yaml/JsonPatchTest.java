@@ -72,7 +72,9 @@ class JsonPatchTest {
       })
   void appliesValidOperations(String document, String operation, String expected)
       throws JsonPatch.Failure {
-    assertEquals(tree(expected), YamlTrees.of(JsonPatch.apply(node(document), node(operation))));
+    assertEquals(
+        parseTree(expected),
+        YamlTrees.of(JsonPatch.apply(parseNode(document), parseNode(operation))));
   }
 
   @ParameterizedTest
@@ -110,14 +112,14 @@ class JsonPatchTest {
       })
   void rejectsInvalidOperations(String document, String operation, String reason) {
     JsonPatch.Failure failure = assertThrows(
-        JsonPatch.Failure.class, () -> JsonPatch.apply(node(document), node(operation)));
+        JsonPatch.Failure.class, () -> JsonPatch.apply(parseNode(document), parseNode(operation)));
     assertTrue(failure.getMessage().contains(reason), failure.getMessage());
   }
 
   @Test
   void unpatchedNodesKeepSourceLocation() throws JsonPatch.Failure {
     YamlNode patched = JsonPatch.apply(
-        node("a: 1\nb:\n  - x\n  - y\n"), node("{op: add, path: /b/0, value: new}"));
+        parseNode("a: 1\nb:\n  - x\n  - y\n"), parseNode("{op: add, path: /b/0, value: new}"));
     assertEquals(4, patched.at("b", "2").line());
     assertEquals("/b/1", patched.at("b", "2").pointer());
   }
@@ -125,9 +127,9 @@ class JsonPatchTest {
   @Test
   void limitsSizeOfRepeatedCopies() {
     JsonPatch.Failure failure = assertThrows(JsonPatch.Failure.class, () -> {
-      YamlNode document = node("{a: 1}");
+      YamlNode document = parseNode("{a: 1}");
       for (int i = 0; i < 64; i++) {
-        document = JsonPatch.apply(document, node("{op: copy, from: '', path: /c" + i + "}"));
+        document = JsonPatch.apply(document, parseNode("{op: copy, from: '', path: /c" + i + "}"));
       }
     });
     assertTrue(failure.getMessage().startsWith("more than "), failure.getMessage());
@@ -136,9 +138,9 @@ class JsonPatchTest {
   @Test
   void limitsDepthOfRepeatedCopies() {
     assertThrows(JsonPatch.Failure.class, () -> {
-      YamlNode document = node("{a: 1}");
+      YamlNode document = parseNode("{a: 1}");
       for (int i = 0; i < 1_000; i++) {
-        document = JsonPatch.apply(document, node("{op: copy, from: '', path: /b}"));
+        document = JsonPatch.apply(document, parseNode("{op: copy, from: '', path: /b}"));
       }
     });
   }
@@ -149,10 +151,11 @@ class JsonPatchTest {
       @ForAll("kinds") String kind,
       @ForAll("pointers") String path,
       @ForAll("pointers") String from) {
-    YamlNode document = node("{a: [1, {b: x}], '': {a: null}, '-': 0}");
+    YamlNode document = parseNode("{a: [1, {b: x}], '': {a: null}, '-': 0}");
     try {
       JsonPatch.apply(
-          document, node("{op: %s, path: '%s', from: '%s', value: 1}".formatted(kind, path, from)));
+          document,
+          parseNode("{op: %s, path: '%s', from: '%s', value: 1}".formatted(kind, path, from)));
     } catch (JsonPatch.Failure failure) {
       assertTrue(failure.getMessage().length() > 10);
     }
@@ -160,13 +163,13 @@ class JsonPatchTest {
 
   @Property
   void removeUndoesAdd(@ForAll("insertions") String path) throws JsonPatch.Failure {
-    YamlNode document = node("{a: [1, {b: x}, []], c: {}}");
+    YamlNode document = parseNode("{a: [1, {b: x}, []], c: {}}");
     YamlNode added =
-        JsonPatch.apply(document, node("{op: add, path: %s, value: new}".formatted(path)));
+        JsonPatch.apply(document, parseNode("{op: add, path: %s, value: new}".formatted(path)));
     assertNotEquals(YamlTrees.of(document), YamlTrees.of(added));
     assertEquals(
         YamlTrees.of(document),
-        YamlTrees.of(JsonPatch.apply(added, node("{op: remove, path: %s}".formatted(path)))));
+        YamlTrees.of(JsonPatch.apply(added, parseNode("{op: remove, path: %s}".formatted(path)))));
   }
 
   @Provide
@@ -185,11 +188,11 @@ class JsonPatchTest {
     return Arbitraries.strings().withChars("/a-01~b").ofMaxLength(8);
   }
 
-  private static YamlNode node(String yaml) {
+  private static YamlNode parseNode(String yaml) {
     return YamlReader.readOne("", yaml, YamlLimits.MANIFESTS, new Findings()).orElseThrow();
   }
 
-  private static Object tree(String yaml) {
-    return YamlTrees.of(node(yaml));
+  private static Object parseTree(String yaml) {
+    return YamlTrees.of(parseNode(yaml));
   }
 }

@@ -43,14 +43,14 @@ class KustomizeReadsTest {
   void stringsRoundTripThroughKustomize() throws Exception {
     Map<String, Object> expected = configMap();
     write("configmap.yaml", YamlWriter.write(expected));
-    assertEquals(normal(expected), normal(kustomized()));
+    assertEquals(normalize(expected), normalize(runKustomize()));
   }
 
   @Test
   void stringsSurviveCrlfCheckout() throws Exception {
     Map<String, Object> expected = configMap();
     write("configmap.yaml", YamlWriter.write(expected).replace("\n", "\r\n"));
-    assertEquals(normal(expected), normal(kustomized()));
+    assertEquals(normalize(expected), normalize(runKustomize()));
   }
 
   /** Builds an object that uses each test string in data, list items, annotations and keys. */
@@ -58,7 +58,7 @@ class KustomizeReadsTest {
     Set<String> texts = new LinkedHashSet<>(NastyTexts.ALL);
     Random random = new Random(42);
     while (texts.size() < 1_000) {
-      texts.add(NastyTexts.any(random));
+      texts.add(NastyTexts.randomText(random));
     }
     texts.removeIf(text -> BEYOND_KUSTOMIZE.matcher(text).find());
     Map<String, Object> data = new LinkedHashMap<>();
@@ -67,7 +67,8 @@ class KustomizeReadsTest {
     for (String text : texts) {
       data.put("key-" + data.size(), text);
       if (!(text.startsWith("\t")
-          && text.contains("\n"))) { // Kustomize corrupts multi-line annotations that start with a tab.
+          && text.contains(
+              "\n"))) { // Kustomize corrupts multi-line annotations that start with a tab.
         annotations.put("example.org/" + annotations.size(), text);
       }
       list.add(Map.of("name", text, "value", text));
@@ -88,7 +89,7 @@ class KustomizeReadsTest {
     return object;
   }
 
-  private YamlNode kustomized() throws Exception {
+  private YamlNode runKustomize() throws Exception {
     write("kustomization.yaml", """
         apiVersion: kustomize.config.k8s.io/v1beta1
         kind: Kustomization
@@ -120,22 +121,22 @@ class KustomizeReadsTest {
   }
 
   /** Sorts keys as Kustomize does, and marks scalars that are no longer strings. */
-  private static Object normal(Object tree) {
+  private static Object normalize(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<String, Object> sorted = new TreeMap<>();
-      map.forEach((key, value) -> sorted.put((String) key, normal(value)));
+      map.forEach((key, value) -> sorted.put((String) key, normalize(value)));
       return sorted;
     }
     if (tree instanceof List<?> list) {
-      return list.stream().map(KustomizeReadsTest::normal).toList();
+      return list.stream().map(KustomizeReadsTest::normalize).toList();
     }
     if (tree instanceof YamlMap map) {
       Map<String, Object> sorted = new TreeMap<>();
-      map.entries().forEach(entry -> sorted.put(entry.name(), normal(entry.value())));
+      map.entries().forEach(entry -> sorted.put(entry.name(), normalize(entry.value())));
       return sorted;
     }
     if (tree instanceof YamlList list) {
-      return list.items().stream().map(KustomizeReadsTest::normal).toList();
+      return list.items().stream().map(KustomizeReadsTest::normalize).toList();
     }
     if (tree instanceof YamlScalar scalar) {
       boolean retyped = scalar.isPlain() && NOT_A_TEXT.matcher(scalar.text()).matches();

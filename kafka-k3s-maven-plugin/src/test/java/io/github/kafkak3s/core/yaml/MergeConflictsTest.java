@@ -12,10 +12,10 @@ class MergeConflictsTest {
 
   @Test
   void sidesPreserveLineNumbers() {
-    assertEquals(OptionalInt.of(2), MergeConflicts.firstLine(CONFLICT));
+    assertEquals(OptionalInt.of(2), MergeConflicts.firstConflictLine(CONFLICT));
     assertEquals(
         List.of("a: 1\n\nb: 2\n\n\n\n\nd: 5\n", "a: 1\n\n\n\nb: 3\nc: 4\n\nd: 5\n"),
-        MergeConflicts.sides(CONFLICT));
+        MergeConflicts.splitIntoSides(CONFLICT));
   }
 
   @Test
@@ -23,7 +23,7 @@ class MergeConflictsTest {
     String text = CONFLICT.replace("=======", "||||||| base\nb: 1\n=======");
     assertEquals(
         List.of("a: 1\n\nb: 2\n\n\n\n\n\n\nd: 5\n", "a: 1\n\n\n\n\n\nb: 3\nc: 4\n\nd: 5\n"),
-        MergeConflicts.sides(text));
+        MergeConflicts.splitIntoSides(text));
   }
 
   @Test
@@ -31,13 +31,13 @@ class MergeConflictsTest {
     String text = "  run \\\n<<<<<<< HEAD\n    --b=2\n=======\n    --b=3\n>>>>>>> other\n";
     assertEquals(
         List.of("  run \\\n  \\\n    --b=2\n\n\n\n", "  run \\\n  \\\n  \\\n  \\\n    --b=3\n\n"),
-        MergeConflicts.sides(text));
+        MergeConflicts.splitIntoSides(text));
   }
 
   @Test
   void returnsTextUnchangedWithoutCompleteConflict() {
     for (String text : List.of("a: 1\n", "a: |\n  <<<<<<< HEAD\n", "<<<<<<< HEAD\na: 1\n")) {
-      assertEquals(List.of(text), MergeConflicts.sides(text));
+      assertEquals(List.of(text), MergeConflicts.splitIntoSides(text));
     }
   }
 }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /** Strings that some YAML parsers misread or some writers mangle. */
 final class NastyTexts {
   /** The fixed test strings, without duplicates. */
-  static final List<String> ALL = all();
+  static final List<String> ALL = buildFixedTexts();
 
   private static final List<String> SOUP = List.of(
       "a",
@@ -84,15 +84,15 @@ final class NastyTexts {
    * Returns a random string: a fixed test string, a mix of YAML indicators, a number-like string or
    * arbitrary text.
    */
-  static String any(Random random) {
+  static String randomText(Random random) {
     return switch (random.nextInt(6)) {
       case 0 -> ALL.get(random.nextInt(ALL.size()));
-      case 1 -> joined(random, SOUP, "", 12);
-      case 2 -> joined(random, LINES, "\n", 6);
+      case 1 -> joinRandomParts(random, SOUP, "", 12);
+      case 2 -> joinRandomParts(random, LINES, "\n", 6);
       case 3 ->
         NUMBER_STARTS.get(random.nextInt(NUMBER_STARTS.size()))
-            + joined(random, NUMBER_PARTS, "", 10);
-      case 4 -> joined(random, WORDS, " ", 4);
+            + joinRandomParts(random, NUMBER_PARTS, "", 10);
+      case 4 -> joinRandomParts(random, WORDS, " ", 4);
       default ->
         random
             .ints(random.nextInt(20), 0, 0x110000)
@@ -103,13 +103,13 @@ final class NastyTexts {
     };
   }
 
-  private static String joined(Random random, List<String> parts, String with, int most) {
+  private static String joinRandomParts(Random random, List<String> parts, String with, int most) {
     return IntStream.range(0, random.nextInt(most + 1))
         .mapToObj(i -> parts.get(random.nextInt(parts.size())))
         .collect(Collectors.joining(with));
   }
 
-  private static List<String> all() {
+  private static List<String> buildFixedTexts() {
     List<String> texts = new ArrayList<>();
     for (String word : List.of(
         "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf", "infinity")) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScalarTypesTest {
-  private static String retyped(String yaml) {
+  private static String implicitTypeName(String yaml) {
     YamlNode root = YamlReader.readAll(
             "a.yaml", "v: " + yaml + "\n", YamlLimits.MANIFESTS, new Findings())
         .get(0);
@@ -42,7 +42,7 @@ class ScalarTypesTest {
     "2026-11-24T10:00:00Z, a date"
   })
   void detectsImplicitTypes(String text, String type) {
-    assertEquals(type, retyped(text));
+    assertEquals(type, implicitTypeName(text));
   }
 
   @ParameterizedTest
@@ -73,6 +73,6 @@ class ScalarTypesTest {
         "yesterday"
       })
   void reportsNoTypeForStrings(String text) {
-    assertEquals("", retyped(text));
+    assertEquals("", implicitTypeName(text));
   }
 }

@@ -62,18 +62,18 @@ class YamlReaderTest {
 
   @Test
   void recordsLocationAndPointerOfEveryValue() {
-    YamlMap root = map(SEED);
+    YamlMap root = parseMap(SEED);
     assertPlace(4, 1, "/spec", entry(root, "spec").keyPlace());
     YamlMap spec = (YamlMap) root.get("spec").orElseThrow();
     assertPlace(4, 7, "/spec", spec.place());
     assertPlace(5, 12, "/spec/version", spec.get("version").orElseThrow().place());
-    assertPlace(3, 55, "/metadata/labels", at(root, "metadata", "labels").place());
+    assertPlace(3, 55, "/metadata/labels", nodeAt(root, "metadata", "labels").place());
     assertPlace(
         3,
         45,
         "/metadata/labels",
-        entry((YamlMap) at(root, "metadata"), "labels").keyPlace());
-    YamlList list = (YamlList) at(root, "spec", "list");
+        entry((YamlMap) nodeAt(root, "metadata"), "labels").keyPlace());
+    YamlList list = (YamlList) nodeAt(root, "spec", "list");
     YamlList nested = (YamlList) list.items().get(2);
     assertPlace(18, 9, "/spec/list/2/1", nested.items().get(1).place());
     YamlList flow = (YamlList) ((YamlMap) list.items().get(1)).get("d").orElseThrow();
@@ -83,38 +83,39 @@ class YamlReaderTest {
         7,
         26,
         "/spec/config/min.insync.replicas",
-        at(root, "other", "config", "min.insync.replicas").place());
-    assertPlace(21, 12, "/other/version", at(root, "other", "version").place());
-    assertPlace(4, 7, "/spec", at(root, "other", "again").place());
+        nodeAt(root, "other", "config", "min.insync.replicas").place());
+    assertPlace(21, 12, "/other/version", nodeAt(root, "other", "version").place());
+    assertPlace(4, 7, "/spec", nodeAt(root, "other", "again").place());
   }
 
   @Test
   void escapesPointersAndCountsColumnsInCodePoints() {
-    YamlMap root = map("\"a/b~c\": {\uD83D\uDE00: x}\n");
+    YamlMap root = parseMap("\"a/b~c\": {\uD83D\uDE00: x}\n");
     assertPlace(
-        1, 14, "/a~1b~0c/\uD83D\uDE00", at(root, "a/b~c", "\uD83D\uDE00").place());
+        1, 14, "/a~1b~0c/\uD83D\uDE00", nodeAt(root, "a/b~c", "\uD83D\uDE00").place());
   }
 
   @Test
   void countsCrlfAsOneLineBreak() {
-    assertPlace(3, 4, "/c", map("a: 1\r\n\r\nc: 2\r\n").get("c").orElseThrow().place());
+    assertPlace(
+        3, 4, "/c", parseMap("a: 1\r\n\r\nc: 2\r\n").get("c").orElseThrow().place());
   }
 
   @Test
   void explicitAndEarlierKeysOverrideMergedKeys() {
-    YamlMap root = map("""
+    YamlMap root = parseMap("""
             one: &one {a: 1, b: 1}
             two: &two {b: 2, c: 2}
             both: {c: 3, <<: [*one, *two], d: 3}
             quoted: {"<<": {a: 1}}
             """);
-    assertEquals("{a=1, b=1, c=3, d=3}", shape(at(root, "both")).toString());
-    assertEquals("{<<={a=1}}", shape(at(root, "quoted")).toString());
+    assertEquals("{a=1, b=1, c=3, d=3}", toPlainTree(nodeAt(root, "both")).toString());
+    assertEquals("{<<={a=1}}", toPlainTree(nodeAt(root, "quoted")).toString());
   }
 
   @Test
   void listsScalarsInDocumentOrder() {
-    YamlNode root = map("a: {b: [1, {c: x}], d: &d [y]}\ne: *d\nf: ~\n");
+    YamlNode root = parseMap("a: {b: [1, {c: x}], d: &d [y]}\ne: *d\nf: ~\n");
     assertEquals(List.of("1", "x", "y", "y", "~"), texts(root.scalarsAt()));
     assertEquals(List.of("1", "x"), texts(root.scalarsAt("a", "b")));
     assertEquals(List.of("x"), texts(root.scalarsAt("a", "b", "1", "c")));
@@ -127,8 +128,8 @@ class YamlReaderTest {
 
   @Test
   void preservesScalarTextAndStyle() {
-    YamlMap root =
-        map("a: 4.10\nb: '4.10'\nc: !!str 4.10\nd: !!int '7'\ne: ~\nf: ''\ng:\nh: |\n  null\n");
+    YamlMap root = parseMap(
+        "a: 4.10\nb: '4.10'\nc: !!str 4.10\nd: !!int '7'\ne: ~\nf: ''\ng:\nh: |\n  null\n");
     List<String> plain = new ArrayList<>();
     List<String> nothing = new ArrayList<>();
     for (YamlMap.Entry entry : root.entries()) {
@@ -142,7 +143,7 @@ class YamlReaderTest {
     }
     assertEquals(List.of("a", "d", "e", "g"), plain);
     assertEquals(List.of("e", "g"), nothing);
-    assertEquals("4.10", ((YamlScalar) at(root, "a")).text());
+    assertEquals("4.10", ((YamlScalar) nodeAt(root, "a")).text());
   }
 
   @ParameterizedTest
@@ -201,12 +202,13 @@ class YamlReaderTest {
       })
   void tabsSeparateTokens(String text, String expected) {
     String unescaped = text.replace("\\n", "\n").replace("\\t", "\t");
-    assertEquals(expected.replace("\\t", "\t"), shape(map(unescaped)).toString());
+    assertEquals(expected.replace("\\t", "\t"), toPlainTree(parseMap(unescaped)).toString());
   }
 
   @Test
   void decodesEscapedSurrogatePair() {
-    assertEquals("{a=\uD83D\uDE00}", shape(map("a: \"\\ud83d\\ude00\"\n")).toString());
+    assertEquals(
+        "{a=\uD83D\uDE00}", toPlainTree(parseMap("a: \"\\ud83d\\ude00\"\n")).toString());
   }
 
   @ParameterizedTest
@@ -277,16 +279,17 @@ class YamlReaderTest {
     }
     assertError("f:64:9", "nested deeper than 64 levels", chain.toString());
     String deepest = "[".repeat(64) + "]".repeat(64);
-    assertEquals(Optional.empty(), fault(deepest));
-    assertEquals(Optional.empty(), fault("[&a " + "[".repeat(63) + "]".repeat(63) + ", *a]"));
+    assertEquals(Optional.empty(), findParseError(deepest));
+    assertEquals(
+        Optional.empty(), findParseError("[&a " + "[".repeat(63) + "]".repeat(63) + ", *a]"));
     assertError("f:1:134", "nested deeper", "[&a " + "[".repeat(63) + "]".repeat(63) + ", [*a]]");
   }
 
   @Test
   void readsLargeScalars() {
     YamlMap root =
-        map("a: " + "x".repeat(10 << 20) + "\nb: |\n  " + "y\n  ".repeat(100_000) + "\n");
-    assertEquals(10 << 20, ((YamlScalar) at(root, "a")).text().length());
+        parseMap("a: " + "x".repeat(10 << 20) + "\nb: |\n  " + "y\n  ".repeat(100_000) + "\n");
+    assertEquals(10 << 20, ((YamlScalar) nodeAt(root, "a")).text().length());
   }
 
   @Test
@@ -299,7 +302,7 @@ class YamlReaderTest {
         findings);
     assertEquals(
         List.of("{a=1}", "{b=2}"),
-        documents.stream().map(d -> shape(d).toString()).toList());
+        documents.stream().map(d -> toPlainTree(d).toString()).toList());
     assertEquals(
         "[f:7:4: error KK0001 syntax: the alias *x refers to no anchor above it]",
         findings.sorted().toString());
@@ -334,14 +337,14 @@ class YamlReaderTest {
     List<Object> theirs = new ArrayList<>();
     for (Node node : new Yaml(new LoaderOptions()).composeAll(new StringReader(text))) {
       if (!(node instanceof ScalarNode scalar && isNull(scalar.getValue()))) {
-        theirs.add(shape(node));
+        theirs.add(toPlainTree(node));
       }
     }
     assertEquals(
         theirs,
         documents.stream()
             .filter(d -> !(d instanceof YamlScalar scalar && isNull(scalar.text())))
-            .map(YamlReaderTest::shape)
+            .map(YamlReaderTest::toPlainTree)
             .toList());
   }
 
@@ -356,12 +359,14 @@ class YamlReaderTest {
   /** Generates random mutations of the seed document. */
   @Provide
   Arbitrary<String> texts() {
-    return Arbitraries.randomValue(YamlReaderTest::mutated);
+    return Arbitraries.randomValue(YamlReaderTest::randomMutation);
   }
 
-  private static String mutated(Random random) {
+  private static String randomMutation(Random random) {
     if (random.nextInt(4) == 0) {
-      return NastyTexts.any(random) + NastyTexts.any(random) + NastyTexts.any(random);
+      return NastyTexts.randomText(random)
+          + NastyTexts.randomText(random)
+          + NastyTexts.randomText(random);
     }
     StringBuilder text = new StringBuilder(SEED);
     for (int i = random.nextInt(4); i >= 0; i--) {
@@ -369,9 +374,9 @@ class YamlReaderTest {
       int to = Math.min(text.length(), from + random.nextInt(6));
       switch (random.nextInt(4)) {
         case 0 -> text.delete(from, to);
-        case 1 -> text.insert(from, NastyTexts.any(random));
+        case 1 -> text.insert(from, NastyTexts.randomText(random));
         case 2 -> text.insert(from, text.substring(from, to));
-        default -> text.replace(from, to, NastyTexts.any(random));
+        default -> text.replace(from, to, NastyTexts.randomText(random));
       }
     }
     // Drop unpaired surrogates left by mutation, which decoded text never contains.
@@ -405,31 +410,31 @@ class YamlReaderTest {
     }
   }
 
-  private static Object shape(YamlNode node) {
+  private static Object toPlainTree(YamlNode node) {
     if (node instanceof YamlMap map) {
       Map<String, Object> shape = new TreeMap<>();
-      map.entries().forEach(entry -> shape.put(entry.name(), shape(entry.value())));
+      map.entries().forEach(entry -> shape.put(entry.name(), toPlainTree(entry.value())));
       return shape;
     }
     return node instanceof YamlList list
-        ? list.items().stream().map(YamlReaderTest::shape).toList()
+        ? list.items().stream().map(YamlReaderTest::toPlainTree).toList()
         : ((YamlScalar) node).text();
   }
 
-  private static Object shape(Node node) {
+  private static Object toPlainTree(Node node) {
     if (node instanceof MappingNode map) {
       Map<String, Object> shape = new TreeMap<>();
       map.getValue().stream()
           .filter(tuple -> !isMerge(tuple.getKeyNode()))
-          .forEach(tuple ->
-              shape.put(((ScalarNode) tuple.getKeyNode()).getValue(), shape(tuple.getValueNode())));
+          .forEach(tuple -> shape.put(
+              ((ScalarNode) tuple.getKeyNode()).getValue(), toPlainTree(tuple.getValueNode())));
       map.getValue().stream()
           .filter(tuple -> isMerge(tuple.getKeyNode()))
           .forEach(tuple -> merge(tuple.getValueNode(), shape));
       return shape;
     }
     return node instanceof SequenceNode list
-        ? list.getValue().stream().map(YamlReaderTest::shape).toList()
+        ? list.getValue().stream().map(YamlReaderTest::toPlainTree).toList()
         : ((ScalarNode) node).getValue();
   }
 
@@ -444,7 +449,7 @@ class YamlReaderTest {
     if (source instanceof SequenceNode list) {
       list.getValue().forEach(item -> merge(item, into));
     } else {
-      ((Map<String, Object>) shape(source)).forEach(into::putIfAbsent);
+      ((Map<String, Object>) toPlainTree(source)).forEach(into::putIfAbsent);
     }
   }
 
@@ -492,7 +497,7 @@ class YamlReaderTest {
     return map.byName().get(name);
   }
 
-  private static YamlNode at(YamlMap root, String... names) {
+  private static YamlNode nodeAt(YamlMap root, String... names) {
     YamlNode node = root;
     for (String name : names) {
       node = ((YamlMap) node).get(name).orElseThrow();
@@ -500,13 +505,13 @@ class YamlReaderTest {
     return node;
   }
 
-  private static YamlMap map(String text) {
+  private static YamlMap parseMap(String text) {
     Findings findings = new Findings();
     return (YamlMap) YamlReader.readOne("f", text, YamlLimits.LANGUAGE, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted()));
   }
 
-  private static Optional<Finding> fault(String text) {
+  private static Optional<Finding> findParseError(String text) {
     Findings findings = new Findings();
     Optional<YamlNode> node = YamlReader.readOne("f", text, YamlLimits.LANGUAGE, findings);
     assertEquals(node.isEmpty(), findings.hasErrors());
@@ -515,7 +520,7 @@ class YamlReaderTest {
   }
 
   private static Finding onlyError(String text) {
-    return fault(text).orElseThrow(() -> new AssertionError("this was accepted"));
+    return findParseError(text).orElseThrow(() -> new AssertionError("this was accepted"));
   }
 
   private static void assertError(String place, String message, String text) {

@@ -110,18 +110,22 @@ class YamlSourceTest {
 
   @Test
   void errorReasonsOmitPath() {
-    assertEquals("access denied", YamlSource.reason(new AccessDeniedException("/secret")));
-    assertEquals("there is no such file", YamlSource.reason(new NoSuchFileException("/secret")));
+    assertEquals("access denied", YamlSource.describeError(new AccessDeniedException("/secret")));
+    assertEquals(
+        "there is no such file", YamlSource.describeError(new NoSuchFileException("/secret")));
     assertEquals(
         "something else has that name",
-        YamlSource.reason(new FileAlreadyExistsException("/secret")));
+        YamlSource.describeError(new FileAlreadyExistsException("/secret")));
     assertEquals(
         "No space left on device",
-        YamlSource.reason(new FileSystemException("/secret", null, "No space left on device")));
+        YamlSource.describeError(
+            new FileSystemException("/secret", null, "No space left on device")));
     assertEquals(
-        "FileSystemLoopException", YamlSource.reason(new FileSystemLoopException("/secret")));
-    assertEquals("out of disk space", YamlSource.reason(new IOException("out of disk space")));
-    assertEquals("IOException", YamlSource.reason(new IOException()));
+        "FileSystemLoopException",
+        YamlSource.describeError(new FileSystemLoopException("/secret")));
+    assertEquals(
+        "out of disk space", YamlSource.describeError(new IOException("out of disk space")));
+    assertEquals("IOException", YamlSource.describeError(new IOException()));
   }
 
   @Property(tries = 4_000)

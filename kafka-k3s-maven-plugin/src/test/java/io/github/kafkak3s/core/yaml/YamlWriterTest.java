@@ -272,7 +272,7 @@ class YamlWriterTest {
     Findings findings = new Findings();
     YamlNode node = YamlReader.readOne("f", text, YamlLimits.MANIFESTS, findings)
         .orElseThrow(() -> new AssertionError(findings.sorted() + "\n" + text));
-    assertEquals(plain(tree), plain(node), text);
+    assertEquals(toStringTree(tree), toStringTree(node), text);
   }
 
   @Property(tries = 1_000)
@@ -301,20 +301,20 @@ class YamlWriterTest {
 
   @Provide
   Arbitrary<Object> trees() {
-    return Arbitraries.randomValue(random -> tree(random, 4));
+    return Arbitraries.randomValue(random -> randomTree(random, 4));
   }
 
-  private static Object tree(Random random, int depth) {
+  private static Object randomTree(Random random, int depth) {
     switch (depth == 0 ? 9 : random.nextInt(10)) {
       case 0, 1 -> {
         return IntStream.range(0, random.nextInt(4))
-            .mapToObj(i -> tree(random, depth - 1))
+            .mapToObj(i -> randomTree(random, depth - 1))
             .collect(Collectors.toList());
       }
       case 2, 3 -> {
         Map<String, Object> map = new LinkedHashMap<>();
         IntStream.range(0, random.nextInt(4))
-            .forEach(i -> map.put(NastyTexts.any(random), tree(random, depth - 1)));
+            .forEach(i -> map.put(NastyTexts.randomText(random), randomTree(random, depth - 1)));
         return map;
       }
       case 4 -> {
@@ -327,7 +327,7 @@ class YamlWriterTest {
         return Math.scalb(random.nextGaussian() + 0.1, random.nextInt(2_000) - 1_000);
       }
       default -> {
-        return NastyTexts.any(random);
+        return NastyTexts.randomText(random);
       }
     }
   }
@@ -356,22 +356,22 @@ class YamlWriterTest {
   }
 
   /** Converts a tree or node to nested strings for comparison. */
-  private static Object plain(Object tree) {
+  private static Object toStringTree(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<Object, Object> result = new LinkedHashMap<>();
-      map.forEach((key, value) -> result.put(key, plain(value)));
+      map.forEach((key, value) -> result.put(key, toStringTree(value)));
       return result;
     }
     if (tree instanceof List<?> list) {
-      return list.stream().map(YamlWriterTest::plain).toList();
+      return list.stream().map(YamlWriterTest::toStringTree).toList();
     }
     if (tree instanceof YamlMap map) {
       Map<Object, Object> result = new LinkedHashMap<>();
-      map.byName().forEach((key, entry) -> result.put(key, plain(entry.value())));
+      map.byName().forEach((key, entry) -> result.put(key, toStringTree(entry.value())));
       return result;
     }
     if (tree instanceof YamlList list) {
-      return list.items().stream().map(YamlWriterTest::plain).toList();
+      return list.items().stream().map(YamlWriterTest::toStringTree).toList();
     }
     if (tree instanceof YamlScalar scalar) {
       return scalar.text();

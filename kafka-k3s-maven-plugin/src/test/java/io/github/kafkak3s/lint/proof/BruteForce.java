@@ -39,7 +39,7 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
    * Returns, for each guarantee and failure type, the size of the smallest failure that breaks the
    * guarantee.
    */
-  Map<Promise, Map<Failure, Integer>> smallest(
+  Map<Promise, Map<Failure, Integer>> findSmallestFailures(
       Set<Integer> rolls, List<Assignment> assignments, List<Integer> zoneOfHost) {
     Map<Promise, Map<Failure, Integer>> all = new EnumMap<>(Promise.class);
     for (Promise promise : Promise.values()) {
@@ -47,13 +47,13 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
       for (int failed = 0; failed <= (voters | brokers); failed++) {
         int size = Integer.bitCount(failed);
         if ((failed & ~(voters | brokers)) == 0) {
-          keep(found, Failure.POD, size, isBroken(promise, failed, 0));
+          recordIfBroken(found, Failure.POD, size, isBroken(promise, failed, 0));
           for (int roll : rolls) {
-            keep(found, Failure.ROLL, size, isBroken(promise, failed, roll));
+            recordIfBroken(found, Failure.ROLL, size, isBroken(promise, failed, roll));
           }
           for (Assignment assignment : assignments) {
             for (int drain : assignment.drains()) {
-              keep(found, Failure.DRAIN, size, isBroken(promise, failed, drain));
+              recordIfBroken(found, Failure.DRAIN, size, isBroken(promise, failed, drain));
             }
           }
         }
@@ -80,17 +80,17 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
         byHost |= (chosen >>> host & 1) != 0 ? assignment.held()[host] : 0;
         byZone |= zone >= 0 && (chosen >>> zone & 1) != 0 ? assignment.held()[host] : 0;
       }
-      keep(found, Failure.NODE, Integer.bitCount(chosen), isBroken(promise, byHost, 0));
+      recordIfBroken(found, Failure.NODE, Integer.bitCount(chosen), isBroken(promise, byHost, 0));
       boolean areZones =
           chosen < 1 << zoneOfHost.stream().mapToInt(z -> z + 1).max().orElse(0);
       boolean haveZones = zoneOfHost.stream().anyMatch(zone -> zone >= 0);
       if (areZones && haveZones) {
-        keep(found, Failure.ZONE, Integer.bitCount(chosen), isBroken(promise, byZone, 0));
+        recordIfBroken(found, Failure.ZONE, Integer.bitCount(chosen), isBroken(promise, byZone, 0));
       }
     }
   }
 
-  private static void keep(
+  private static void recordIfBroken(
       Map<Failure, Integer> found, Failure failure, int size, boolean isBroken) {
     if (isBroken) {
       found.merge(failure, size, Math::min);

@@ -21,14 +21,15 @@ class BruteForceTest {
   @Property(tries = 200)
   void modelMatchesBruteForce(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, true);
-    assertEquals(cluster.bruteForce(), sizes(cluster.computed()), cluster::toString);
+    assertEquals(
+        cluster.bruteForce(), failureSizes(cluster.computeWithFailureModel()), cluster::toString);
   }
 
   /** If the hosts are unknown, every computed result must hold for any number of hosts. */
   @Property(tries = 80)
   void resultHoldsForAnyHostCountWhenHostsAreUnknown(@ForAll long seed) {
     RandomCluster cluster = new RandomCluster(seed, false);
-    Map<Promise, Map<Failure, Integer>> said = sizes(cluster.computed());
+    Map<Promise, Map<Failure, Integer>> said = failureSizes(cluster.computeWithFailureModel());
     for (int hosts = 1; hosts <= MAX_HOSTS; hosts++) {
       Map<Promise, Map<Failure, Integer>> tried = cluster.bruteForceOn(hosts);
       for (Promise promise : Promise.values()) {
@@ -41,7 +42,7 @@ class BruteForceTest {
     }
   }
 
-  private static Map<Promise, Map<Failure, Integer>> sizes(
+  private static Map<Promise, Map<Failure, Integer>> failureSizes(
       Map<Promise, Map<Failure, MinimalFailure>> breaks) {
     Map<Promise, Map<Failure, Integer>> sizes = new EnumMap<>(Promise.class);
     breaks.forEach((promise, found) -> {

@@ -23,7 +23,7 @@ final class KafkaPlacer {
    *
    * @param racks the rack of each broker
    */
-  static SortedSet<Integer> replicas(
+  static SortedSet<Integer> placeReplicas(
       List<Optional<String>> racks, int factor, int partitions, Random random) {
     PlacementSpec spec = new PlacementSpec(0, partitions, (short) factor);
     SortedSet<Integer> sets = new TreeSet<>();

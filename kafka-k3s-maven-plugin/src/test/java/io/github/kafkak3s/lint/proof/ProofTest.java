@@ -40,13 +40,13 @@ class ProofTest {
     private String options = "";
 
     /** Sets extra pod spec fields for the StatefulSets that are added next. */
-    Manifests pods(String text) {
+    Manifests withPodSpec(String text) {
       podSpec = text.indent(6);
       return this;
     }
 
     /** Sets extra spec fields for the StatefulSets that are added next. */
-    Manifests sets(String text) {
+    Manifests withStatefulSetSpec(String text) {
       spec = text.indent(2);
       return this;
     }
@@ -56,8 +56,8 @@ class ProofTest {
       return this;
     }
 
-    Manifests apart(String key) {
-      return pods("""
+    Manifests withAntiAffinity(String key) {
+      return withPodSpec("""
           affinity:
             podAntiAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
@@ -65,7 +65,7 @@ class ProofTest {
           """.formatted(key));
     }
 
-    Manifests set(String name, int replicas, int first, String roles) {
+    Manifests addStatefulSet(String name, int replicas, int first, String roles) {
       for (int i = 0; i < replicas && roles.contains("controller"); i++) {
         voters.add((first + i) + "@" + name + "-" + i + ":9093");
       }
@@ -101,7 +101,7 @@ class ProofTest {
       return this;
     }
 
-    Manifests budget(String name, String selector, String allows) {
+    Manifests addDisruptionBudget(String name, String selector, String allows) {
       texts.put(name + ".yaml", """
           apiVersion: policy/v1
           kind: PodDisruptionBudget
@@ -112,7 +112,7 @@ class ProofTest {
     }
 
     /** Adds a Job that creates a topic with a script from a ConfigMap. */
-    Manifests topic(String options) {
+    Manifests addTopicJob(String options) {
       texts.put("topics.yaml", """
           apiVersion: batch/v1
           kind: Job
@@ -137,7 +137,7 @@ class ProofTest {
     }
 
     /** Adds the provisioner's desired state, as generated from kafka.yaml, with one topic. */
-    Manifests declared(String options) {
+    Manifests addDeclaredTopic(String options) {
       texts.put("provision.yaml", """
           apiVersion: v1
           kind: ConfigMap
@@ -169,11 +169,11 @@ class ProofTest {
       return proof(LintContext.NONE);
     }
 
-    Proof proofOn(int hosts) {
+    Proof proofOnHosts(int hosts) {
       return proof(LintContext.NONE.withNodes(LintContext.placeholderNodes(1, hosts - 1)));
     }
 
-    Proof proofIn(String... zones) {
+    Proof proofInZones(String... zones) {
       List<KubernetesNode> hosts = IntStream.range(0, zones.length)
           .mapToObj(i -> new KubernetesNode(
               "h" + i,
@@ -193,62 +193,82 @@ class ProofTest {
     return new Manifests();
   }
 
-  private static Manifests three() {
-    return manifests().set("k", 3, 0, "broker,controller");
+  private static Manifests threeCombinedNodes() {
+    return manifests().addStatefulSet("k", 3, 0, "broker,controller");
   }
 
   /**
    * Returns the tolerated failures for one guarantee as a table row, with columns separated by
    * spaces.
    */
-  private static String row(Proof proof, Promise promise) {
+  private static String toleranceRow(Proof proof, Promise promise) {
     assertEquals("", proof.gap());
     return java.util.Arrays.stream(Failure.values())
         .map(failure -> Optional.ofNullable(proof.breaks().get(promise).get(failure))
-            .map(each -> each.size() == 0 ? "no" : Integer.toString(each.tolerated()))
+            .map(each -> each.size() == 0 ? "no" : Integer.toString(each.toleratedFailures()))
             .orElse("?"))
         .collect(Collectors.joining(" "));
   }
 
   @Test
   void usesReplicationFactorOfTopicsCreatedByScripts() {
-    assertEquals("1 ? ? 0 ?", row(three().topic("--partitions 6").proof(), Promise.WRITES));
-    assertEquals(
-        "0 0 ? no no", row(three().topic("--replication-factor 1").proof(), Promise.WRITES));
     assertEquals(
         "1 ? ? 0 ?",
-        row(three().topic("--replication-factor=9").proof(), Promise.WRITES),
+        toleranceRow(threeCombinedNodes().addTopicJob("--partitions 6").proof(), Promise.WRITES));
+    assertEquals(
+        "0 0 ? no no",
+        toleranceRow(
+            threeCombinedNodes().addTopicJob("--replication-factor 1").proof(), Promise.WRITES));
+    assertEquals(
+        "1 ? ? 0 ?",
+        toleranceRow(
+            threeCombinedNodes().addTopicJob("--replication-factor=9").proof(), Promise.WRITES),
         "Kafka cannot create this topic");
   }
 
   @Test
   void usesReplicationSettingsOfDeclaredTopics() {
-    assertEquals("1 ? ? 0 ?", row(three().declared("partitions=6").proof(), Promise.WRITES));
-    assertEquals("0 0 ? no no", row(three().declared("replicas=1").proof(), Promise.WRITES));
+    assertEquals(
+        "1 ? ? 0 ?",
+        toleranceRow(
+            threeCombinedNodes().addDeclaredTopic("partitions=6").proof(), Promise.WRITES));
     assertEquals(
         "0 0 ? no no",
-        row(three().declared("partitions=6 min.insync.replicas=3").proof(), Promise.WRITES),
+        toleranceRow(threeCombinedNodes().addDeclaredTopic("replicas=1").proof(), Promise.WRITES));
+    assertEquals(
+        "0 0 ? no no",
+        toleranceRow(
+            threeCombinedNodes()
+                .addDeclaredTopic("partitions=6 min.insync.replicas=3")
+                .proof(),
+            Promise.WRITES),
         "uses the default replication factor");
   }
 
   @Test
   void podsWithoutAntiAffinityMayFailTogether() {
-    assertEquals("1 ? ? 0 ?", row(three().proof(), Promise.WRITES));
-    assertEquals("1 0 ? 0 no", row(three().proofOn(3), Promise.WRITES));
+    assertEquals("1 ? ? 0 ?", toleranceRow(threeCombinedNodes().proof(), Promise.WRITES));
+    assertEquals("1 0 ? 0 no", toleranceRow(threeCombinedNodes().proofOnHosts(3), Promise.WRITES));
     assertEquals(
         "1 1 ? 0 0",
-        row(manifests().apart(HOST).set("k", 3, 0, "broker,controller").proof(), Promise.WRITES));
+        toleranceRow(
+            manifests()
+                .withAntiAffinity(HOST)
+                .addStatefulSet("k", 3, 0, "broker,controller")
+                .proof(),
+            Promise.WRITES));
   }
 
   @Test
   void writesAndQuorumAreUnknownWhenControllersAreOutsideBundle() {
-    Manifests half = manifests().set("b", 3, 100, "broker").set("c", 3, 0, "controller");
+    Manifests half =
+        manifests().addStatefulSet("b", 3, 100, "broker").addStatefulSet("c", 3, 0, "controller");
     half.texts.remove("c.yaml");
     for (String version : List.of("4.0.0", "4.1.0")) {
       half.texts.computeIfPresent(
           "b.yaml", (name, text) -> text.replaceAll("kafka:4[0-9.]+", "kafka:" + version));
       for (Promise promise : List.of(Promise.WRITES, Promise.CONTROL)) {
-        assertTrue(row(half.proof(), promise).startsWith("?"), version + " " + promise);
+        assertTrue(toleranceRow(half.proof(), promise).startsWith("?"), version + " " + promise);
       }
     }
   }
@@ -256,15 +276,17 @@ class ProofTest {
   @Test
   void minIsrOfRunningClusterOverridesBundle() {
     assertTrue(
-        row(three().proof(LintContext.NONE.withMinIsr(3)), Promise.WRITES).startsWith("0 "));
-    assertTrue(row(three().proof(), Promise.WRITES).startsWith("1 "));
+        toleranceRow(threeCombinedNodes().proof(LintContext.NONE.withMinIsr(3)), Promise.WRITES)
+            .startsWith("0 "));
+    assertTrue(toleranceRow(threeCombinedNodes().proof(), Promise.WRITES).startsWith("1 "));
   }
 
   @Test
   void nodeToleranceIsUnknownWithTooFewHosts() {
-    Manifests apart = manifests().apart(HOST).set("k", 3, 0, "broker,controller");
-    assertEquals("1 1 ? 0 0", row(apart.proofOn(3), Promise.CONTROL));
-    assertEquals("1 ? ? 0 ?", row(apart.proofOn(2), Promise.CONTROL));
+    Manifests apart =
+        manifests().withAntiAffinity(HOST).addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 1 ? 0 0", toleranceRow(apart.proofOnHosts(3), Promise.CONTROL));
+    assertEquals("1 ? ? 0 ?", toleranceRow(apart.proofOnHosts(2), Promise.CONTROL));
   }
 
   @Test
@@ -274,31 +296,34 @@ class ProofTest {
         - {maxSkew: 1, topologyKey: %s, whenUnsatisfiable: %s, labelSelector: {matchLabels: {app: kafka}}}
         """;
     Manifests hard = manifests()
-        .pods(constraint.formatted(HOST, "DoNotSchedule"))
-        .set("k", 3, 0, "broker,controller");
-    assertEquals("1 1 ? 0 0", row(hard.proofOn(3), Promise.CONTROL));
-    assertEquals("1 0 ? 0 no", row(hard.proofOn(2), Promise.CONTROL));
+        .withPodSpec(constraint.formatted(HOST, "DoNotSchedule"))
+        .addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 1 ? 0 0", toleranceRow(hard.proofOnHosts(3), Promise.CONTROL));
+    assertEquals("1 0 ? 0 no", toleranceRow(hard.proofOnHosts(2), Promise.CONTROL));
     Manifests soft = manifests()
-        .pods(constraint.formatted(HOST, "ScheduleAnyway"))
-        .set("k", 3, 0, "broker,controller");
-    assertEquals("1 0 ? 0 no", row(soft.proofOn(3), Promise.CONTROL));
+        .withPodSpec(constraint.formatted(HOST, "ScheduleAnyway"))
+        .addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 0 ? 0 no", toleranceRow(soft.proofOnHosts(3), Promise.CONTROL));
     Manifests zones = manifests()
-        .pods(constraint.formatted(ZONE, "DoNotSchedule"))
-        .set("k", 3, 0, "broker,controller");
+        .withPodSpec(constraint.formatted(ZONE, "DoNotSchedule"))
+        .addStatefulSet("k", 3, 0, "broker,controller");
     assertEquals(
-        "1 1 1 0 0", row(zones.proofIn("a", "b", "c"), Promise.CONTROL), "a host in each zone");
-    assertEquals("1 0 0 0 no", row(zones.proofIn("a", "b"), Promise.CONTROL));
+        "1 1 1 0 0",
+        toleranceRow(zones.proofInZones("a", "b", "c"), Promise.CONTROL),
+        "a host in each zone");
+    assertEquals("1 0 0 0 no", toleranceRow(zones.proofInZones("a", "b"), Promise.CONTROL));
   }
 
   @Test
   void derivesZonesFromHostsAndNodeSelectors() {
-    Manifests apart = manifests().apart(HOST).set("k", 3, 0, "broker,controller");
-    assertEquals("1 1 1 0 0", row(apart.proofIn("a", "b", "c"), Promise.CONTROL));
-    assertEquals("1 1 0 0 0", row(apart.proofIn("a", "a", "b"), Promise.CONTROL));
+    Manifests apart =
+        manifests().withAntiAffinity(HOST).addStatefulSet("k", 3, 0, "broker,controller");
+    assertEquals("1 1 1 0 0", toleranceRow(apart.proofInZones("a", "b", "c"), Promise.CONTROL));
+    assertEquals("1 1 0 0 0", toleranceRow(apart.proofInZones("a", "a", "b"), Promise.CONTROL));
     Manifests bound = manifests()
-        .pods("nodeSelector: {topology.kubernetes.io/zone: a}")
-        .set("a", 1, 0, "broker,controller")
-        .pods("""
+        .withPodSpec("nodeSelector: {topology.kubernetes.io/zone: a}")
+        .addStatefulSet("a", 1, 0, "broker,controller")
+        .withPodSpec("""
             affinity:
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
@@ -306,39 +331,39 @@ class ProofTest {
                   - matchExpressions:
                     - {key: topology.kubernetes.io/zone, operator: In, values: [b]}
             """)
-        .set("b", 1, 10, "broker,controller")
-        .pods("nodeSelector: {kubernetes.io/hostname: k3}")
-        .set("c", 1, 20, "broker,controller");
-    assertEquals("1 ? ? no ?", row(bound.proof(), Promise.CONTROL));
+        .addStatefulSet("b", 1, 10, "broker,controller")
+        .withPodSpec("nodeSelector: {kubernetes.io/hostname: k3}")
+        .addStatefulSet("c", 1, 20, "broker,controller");
+    assertEquals("1 ? ? no ?", toleranceRow(bound.proof(), Promise.CONTROL));
   }
 
   @Test
   void updateRestartsOnePodOfEveryWorkloadAtOnce() {
     Proof twoSets = manifests()
-        .set("a", 1, 0, "broker,controller")
-        .set("b", 2, 10, "broker,controller")
+        .addStatefulSet("a", 1, 0, "broker,controller")
+        .addStatefulSet("b", 2, 10, "broker,controller")
         .proof();
-    assertEquals("1 ? ? no ?", row(twoSets, Promise.WRITES));
+    assertEquals("1 ? ? no ?", toleranceRow(twoSets, Promise.WRITES));
     assertTrue(
         twoSets
-            .sentences()
+            .describeFailures()
             .contains(
                 "writes, reads and leader election stop while an update restarts a-0 and b-0"),
-        twoSets.sentences()::toString);
+        twoSets.describeFailures()::toString);
     assertEquals(
         "1 ? ? 1 ?",
-        row(
+        toleranceRow(
             manifests()
-                .sets("updateStrategy: {type: OnDelete}")
-                .set("k", 3, 0, "broker,controller")
+                .withStatefulSetSpec("updateStrategy: {type: OnDelete}")
+                .addStatefulSet("k", 3, 0, "broker,controller")
                 .proof(),
             Promise.WRITES));
     assertEquals(
         "1 ? ? no ?",
-        row(
+        toleranceRow(
             manifests()
-                .sets("updateStrategy: {rollingUpdate: {maxUnavailable: 34%}}")
-                .set("k", 3, 0, "broker,controller")
+                .withStatefulSetSpec("updateStrategy: {rollingUpdate: {maxUnavailable: 34%}}")
+                .addStatefulSet("k", 3, 0, "broker,controller")
                 .proof(),
             Promise.WRITES));
   }
@@ -347,49 +372,62 @@ class ProofTest {
   void drainEvictsOnlyAsManyPodsAsBudgetsAllow() {
     assertEquals(
         "1 0 ? 0 0",
-        row(three().budget("one", "app: kafka", "maxUnavailable: 1").proofOn(3), Promise.WRITES));
+        toleranceRow(
+            threeCombinedNodes()
+                .addDisruptionBudget("one", "app: kafka", "maxUnavailable: 1")
+                .proofOnHosts(3),
+            Promise.WRITES));
     assertEquals(
         "1 0 ? 0 0",
-        row(three().budget("two", "app: kafka", "minAvailable: 60%").proofOn(3), Promise.WRITES));
+        toleranceRow(
+            threeCombinedNodes()
+                .addDisruptionBudget("two", "app: kafka", "minAvailable: 60%")
+                .proofOnHosts(3),
+            Promise.WRITES));
     assertEquals(
         "1 0 ? 0 1",
-        row(
-            three()
-                .budget("one", "app: kafka", "maxUnavailable: 2")
-                .budget("other", "set: k", "maxUnavailable: 2")
-                .proofOn(3),
+        toleranceRow(
+            threeCombinedNodes()
+                .addDisruptionBudget("one", "app: kafka", "maxUnavailable: 2")
+                .addDisruptionBudget("other", "set: k", "maxUnavailable: 2")
+                .proofOnHosts(3),
             Promise.WRITES),
         "a pod selected by two budgets cannot be evicted");
     assertEquals(
         "a PodDisruptionBudget cannot be read",
-        three().budget("odd", "app: kafka", "maxUnavailable: some").proof().gap());
+        threeCombinedNodes()
+            .addDisruptionBudget("odd", "app: kafka", "maxUnavailable: some")
+            .proof()
+            .gap());
   }
 
   @Test
   void readsContinueWithoutQuorumUntilLeaderMustMove() {
-    Proof proof =
-        manifests().set("b", 3, 100, "broker").set("c", 3, 0, "controller").proof();
-    assertEquals("1 ? ? 0 ?", row(proof, Promise.CONTROL));
-    MinimalFailure reads = proof.smallest(Promise.READS, Failure.POD).orElseThrow();
+    Proof proof = manifests()
+        .addStatefulSet("b", 3, 100, "broker")
+        .addStatefulSet("c", 3, 0, "controller")
+        .proof();
+    assertEquals("1 ? ? 0 ?", toleranceRow(proof, Promise.CONTROL));
+    MinimalFailure reads = proof.smallestFailure(Promise.READS, Failure.POD).orElseThrow();
     assertEquals(3, reads.size());
   }
 
   @Test
   void usesControllerMinIsrSinceKafka41() {
     Manifests dedicated = manifests()
-        .set("b", 3, 100, "broker")
+        .addStatefulSet("b", 3, 100, "broker")
         .options("- {name: KAFKA_MIN_INSYNC_REPLICAS, value: \"3\"}")
-        .set("c", 3, 0, "controller");
+        .addStatefulSet("c", 3, 0, "controller");
     MinimalFailure writes =
-        dedicated.proof().smallest(Promise.WRITES, Failure.POD).orElseThrow();
+        dedicated.proof().smallestFailure(Promise.WRITES, Failure.POD).orElseThrow();
     assertEquals(1, writes.size());
     assertEquals(new Cause("default topics", 3, 3), writes.cause());
   }
 
   @Test
   void writesFailWhenTopicCannotBeCreated() {
-    Proof proof = manifests().set("k", 1, 0, "broker,controller").proof();
-    assertEquals("no no no no no", row(proof, Promise.WRITES).replace("?", "no"));
+    Proof proof = manifests().addStatefulSet("k", 1, 0, "broker,controller").proof();
+    assertEquals("no no no no no", toleranceRow(proof, Promise.WRITES).replace("?", "no"));
     assertEquals(
         "kafka/k (1 broker, 1 controller) cannot create default topics: replication factor 3 needs as"
             + " many brokers",
@@ -401,39 +439,39 @@ class ProofTest {
     assertEquals(
         "several nodes have the id 0",
         manifests()
-            .set("a", 1, 0, "broker,controller")
-            .set("b", 1, 0, "broker,controller")
+            .addStatefulSet("a", 1, 0, "broker,controller")
+            .addStatefulSet("b", 1, 0, "broker,controller")
             .proof()
             .gap());
     assertEquals(
         "a kustomization changes StatefulSet k",
-        three()
+        threeCombinedNodes()
             .kustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
             .proof()
             .gap());
     Proof dynamic = manifests()
         .options("- {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"\"}")
-        .set("k", 3, 0, "broker,controller")
+        .addStatefulSet("k", 3, 0, "broker,controller")
         .proof();
-    assertEquals("? ? ? ? ?", row(dynamic, Promise.CONTROL));
+    assertEquals("? ? ? ? ?", toleranceRow(dynamic, Promise.CONTROL));
   }
 
   @Test
   void completesProofForLargeClusters() {
     Proof large = manifests()
-        .apart(HOST)
-        .set("c", 9, 0, "controller")
-        .set("b", 50, 100, "broker")
-        .proofOn(60);
-    assertEquals("4 4 ? 3 3", row(large, Promise.CONTROL));
-    assertEquals("1 1 ? 0 0", row(large, Promise.WRITES));
-    Manifests singly = manifests().apart(HOST);
+        .withAntiAffinity(HOST)
+        .addStatefulSet("c", 9, 0, "controller")
+        .addStatefulSet("b", 50, 100, "broker")
+        .proofOnHosts(60);
+    assertEquals("4 4 ? 3 3", toleranceRow(large, Promise.CONTROL));
+    assertEquals("1 1 ? 0 0", toleranceRow(large, Promise.WRITES));
+    Manifests singly = manifests().withAntiAffinity(HOST);
     for (int i = 0; i < 50; i++) {
-      singly.set("b" + i, 1, 100 + i, "broker");
+      singly.addStatefulSet("b" + i, 1, 100 + i, "broker");
     }
     for (int i = 0; i < 9; i++) {
-      singly.set("c" + i, 1, i, "controller");
+      singly.addStatefulSet("c" + i, 1, i, "controller");
     }
-    assertEquals("1 1 ? no 0", row(singly.proofOn(60), Promise.WRITES));
+    assertEquals("1 1 ? no 0", toleranceRow(singly.proofOnHosts(60), Promise.WRITES));
   }
 }

@@ -62,8 +62,8 @@ final class RandomCluster {
       }
     }
     this.evictable = random.ints(budgets, 0, 4).toArray();
-    this.apart = relation(workloads, 2);
-    this.zoneConflicts = relation(workloads, 6);
+    this.apart = randomSymmetricRelation(workloads, 2);
+    this.zoneConflicts = randomSymmetricRelation(workloads, 6);
     this.hostCap = random.ints(workloads, 1, 6).toArray();
     int hosts = isKnown ? 1 + random.nextInt(3) : 0;
     for (int i = 0; i < hosts; i++) {
@@ -78,7 +78,7 @@ final class RandomCluster {
     }
   }
 
-  private boolean[][] relation(int size, int rarity) {
+  private boolean[][] randomSymmetricRelation(int size, int rarity) {
     boolean[][] relation = new boolean[size][size];
     for (int i = 0; i < size; i++) {
       for (int j = i; j < size; j++) {
@@ -98,7 +98,7 @@ final class RandomCluster {
   }
 
   /** Returns the minimal failures that the failure model computes for this cluster. */
-  Map<Promise, Map<Failure, MinimalFailure>> computed() {
+  Map<Promise, Map<Failure, MinimalFailure>> computeWithFailureModel() {
     Map<Pod, List<String>> alike = new LinkedHashMap<>();
     pods.forEach(pod -> alike
         .computeIfAbsent(new Pod("", pod.maker(), pod.rack()), key -> new ArrayList<>())
@@ -192,7 +192,7 @@ final class RandomCluster {
     for (Topics each : topics) {
       Set<Integer> sets = new LinkedHashSet<>();
       if (each.replicas() <= racks.size()) {
-        for (int set : KafkaPlacer.replicas(racks, each.replicas(), PARTITIONS, random)) {
+        for (int set : KafkaPlacer.placeReplicas(racks, each.replicas(), PARTITIONS, random)) {
           int bits = 0;
           for (int broker = 0; broker < racks.size(); broker++) {
             bits |= (set >>> broker & 1) << podOfBroker.get(broker);
@@ -203,15 +203,17 @@ final class RandomCluster {
       placed.add(new BruteForce.Topic(each.minIsr(), sets));
     }
     return new BruteForce(
-            bits(pods.stream().map(pod -> makers.get(pod.maker()).isVoter()).toList()),
-            bits(isBroker),
-            bits(pods.stream().map(pod -> makers.get(pod.maker()).isVolatile()).toList()),
+            toBitMask(
+                pods.stream().map(pod -> makers.get(pod.maker()).isVoter()).toList()),
+            toBitMask(isBroker),
+            toBitMask(
+                pods.stream().map(pod -> makers.get(pod.maker()).isVolatile()).toList()),
             placed,
             isErased)
-        .smallest(rolls(), assignments(zonesOfHosts), zonesOfHosts);
+        .findSmallestFailures(possibleRollingRestarts(), assignments(zonesOfHosts), zonesOfHosts);
   }
 
-  private static int bits(List<Boolean> flags) {
+  private static int toBitMask(List<Boolean> flags) {
     int bits = 0;
     for (int i = 0; i < flags.size(); i++) {
       bits |= flags.get(i) ? 1 << i : 0;
@@ -220,10 +222,10 @@ final class RandomCluster {
   }
 
   /** Returns every set of pods that a rolling update may restart at once. */
-  private Set<Integer> rolls() {
+  private Set<Integer> possibleRollingRestarts() {
     Set<Integer> rolls = new LinkedHashSet<>();
     for (int set = 0; set < 1 << pods.size(); set++) {
-      int[] count = counts(set, makers.size(), pod -> pod.maker());
+      int[] count = countPodsBy(set, makers.size(), pod -> pod.maker());
       boolean isAllowed = true;
       for (int maker = 0; maker < count.length; maker++) {
         isAllowed &= count[maker] <= makers.get(maker).rolling();
@@ -235,7 +237,7 @@ final class RandomCluster {
     return rolls;
   }
 
-  private int[] counts(int set, int size, java.util.function.ToIntFunction<Pod> index) {
+  private int[] countPodsBy(int set, int size, java.util.function.ToIntFunction<Pod> index) {
     int[] counts = new int[size];
     for (int pod = 0; pod < pods.size(); pod++) {
       int at = index.applyAsInt(pods.get(pod));
@@ -256,7 +258,7 @@ final class RandomCluster {
   private void place(
       int pod, int[] held, List<Integer> zonesOfHosts, List<BruteForce.Assignment> found) {
     if (pod == pods.size()) {
-      found.add(new BruteForce.Assignment(held.clone(), drains(held)));
+      found.add(new BruteForce.Assignment(held.clone(), possibleEvictions(held)));
       return;
     }
     for (int host = 0; host < held.length; host++) {
@@ -286,14 +288,14 @@ final class RandomCluster {
     return mayRun && together <= hostCap[maker];
   }
 
-  private Set<Integer> drains(int[] held) {
+  private Set<Integer> possibleEvictions(int[] held) {
     Set<Integer> drains = new LinkedHashSet<>();
     for (int host : held) {
       for (int set = host; ; set = set - 1 & host) {
         int[] count =
-            counts(set, evictable.length, pod -> makers.get(pod.maker()).budget());
+            countPodsBy(set, evictable.length, pod -> makers.get(pod.maker()).budget());
         int[] bound =
-            counts(set, 1, pod -> makers.get(pod.maker()).budget() == PodGroup.BOUND ? 0 : -1);
+            countPodsBy(set, 1, pod -> makers.get(pod.maker()).budget() == PodGroup.BOUND ? 0 : -1);
         boolean isAllowed = bound[0] == 0;
         for (int budget = 0; budget < count.length; budget++) {
           isAllowed &= count[budget] <= evictable[budget];

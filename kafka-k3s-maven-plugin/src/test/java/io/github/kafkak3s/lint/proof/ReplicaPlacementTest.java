@@ -64,7 +64,7 @@ class ReplicaPlacementTest {
         }
       }
       assertEquals(
-          KafkaPlacer.replicas(brokers, factor, PARTITIONS, new Random(factor)),
+          KafkaPlacer.placeReplicas(brokers, factor, PARTITIONS, new Random(factor)),
           modelled,
           "replication factor " + factor);
     }

@@ -34,7 +34,7 @@ class LintConsoleTest {
     Finding finding =
         new Finding(rule, Severity.ERROR, new Place("f.yaml", line, column, ""), "m", "");
     LintReport report = new LintReport(
-        List.of(finding.identifiedAs(new Finding.Identity(object, "", "0"))),
+        List.of(finding.withIdentity(new Finding.Identity(object, "", "0"))),
         Map.of(),
         0,
         0,
@@ -60,7 +60,8 @@ class LintConsoleTest {
             "  help: set it to 2",
             "  caused by KK9001",
             "  kafka.yaml:3:1: replication factor 3"),
-        lines(Reports.full(), Map.of("deploy/a b&c/kafka.yaml", source)).subList(0, 7));
+        lines(Reports.withEveryKindOfFinding(), Map.of("deploy/a b&c/kafka.yaml", source))
+            .subList(0, 7));
   }
 
   @Test
@@ -69,10 +70,10 @@ class LintConsoleTest {
         List.of(
             "To suppress a finding, add a comment above its line, with your reason:",
             "  orders/deploy/a b&c/kafka.yaml:14  # kafka-k3s:ignore KK3501 <reason>"),
-        SuppressionHint.lines(Reports.full(), "orders/"));
+        SuppressionHint.lines(Reports.withEveryKindOfFinding(), "orders/"));
     assertEquals(List.of(), SuppressionHint.lines(Reports.empty(), ""));
     Finding json = new Finding(
-        Reports.full().findings().get(0).rule(),
+        Reports.withEveryKindOfFinding().findings().get(0).rule(),
         Severity.WARNING,
         new Place("a.json", 1, 9, ""),
         "m",

@@ -31,7 +31,7 @@ class ProofTextTest {
   }
 
   private static String condition(Map<Failure, Integer> survived) {
-    return ProofText.condition(proof(survived));
+    return ProofText.headlineCaveat(proof(survived));
   }
 
   private static Proof proof(Map<Failure, Integer> survived) {
@@ -74,17 +74,19 @@ class ProofTextTest {
     assertEquals(
         List.of("k (3 brokers, 0 controllers) does not start (KK5001, KK5008)"),
         ProofText.lines(blocked));
-    assertEquals("", ProofText.condition(blocked));
+    assertEquals("", ProofText.headlineCaveat(blocked));
   }
 
   @Test
   void countsPodsWhoseRolesAreUnknown() {
     String gap = ": cannot tell which failures it survives: why";
-    assertEquals("k (1 pod)" + gap, unknown(0, 0, 1));
-    assertEquals("k (3 brokers, 0 controllers, 2 pods of unknown role)" + gap, unknown(3, 0, 2));
+    assertEquals("k (1 pod)" + gap, headlineWithUnknownRoles(0, 0, 1));
+    assertEquals(
+        "k (3 brokers, 0 controllers, 2 pods of unknown role)" + gap,
+        headlineWithUnknownRoles(3, 0, 2));
   }
 
-  private static String unknown(int brokers, int controllers, int others) {
+  private static String headlineWithUnknownRoles(int brokers, int controllers, int others) {
     return ProofText.lines(new Proof(
             "f.yaml", "k", brokers, controllers, others, false, false, "", "", "why", Map.of()))
         .get(0);
@@ -109,12 +111,14 @@ class ProofTextTest {
     assertTrue(condition(Map.of(Failure.POD, 1, Failure.NODE, 1)).contains("CoreDNS"));
     assertTrue(condition(Map.of(Failure.POD, 1)).contains("-Dkafka-k3s.nodes=servers=1,agents=2"));
     assertEquals("", condition(Map.of(Failure.POD, 0, Failure.NODE, 0)));
-    assertEquals("", ProofText.condition(Reports.full().proofs().get(1)));
+    assertEquals(
+        "", ProofText.headlineCaveat(Reports.withEveryKindOfFinding().proofs().get(1)));
   }
 
   @Test
   void printsKnownResultsOfPartialProof() {
-    List<String> lines = ProofText.lines(Reports.full().proofs().get(0));
+    List<String> lines =
+        ProofText.lines(Reports.withEveryKindOfFinding().proofs().get(0));
     assertEquals(
         "kafka/k (2 brokers, 1 controller): cannot tell which failures it survives; KK1015 says what is"
             + " unknown",
@@ -126,7 +130,7 @@ class ProofTextTest {
 
   @Test
   void explainsMissingProofInOneLine() {
-    List<Proof> proofs = Reports.full().proofs();
+    List<Proof> proofs = Reports.withEveryKindOfFinding().proofs();
     List<String> lines = ProofText.lines(proofs.get(1));
     assertEquals(1, lines.size());
     assertTrue(

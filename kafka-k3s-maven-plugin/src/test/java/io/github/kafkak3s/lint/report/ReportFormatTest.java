@@ -48,12 +48,12 @@ class ReportFormatTest {
       "platform/orders/",
       "",
       rule -> rule.id().equals("KK3501") ? Optional.of("# A \"page\"\n") : Optional.empty());
-  private static final Path EXPECTED = CaseFiles.group("lint/report");
-  private static final Path SCHEMAS = CaseFiles.group("schemas");
+  private static final Path EXPECTED = CaseFiles.groupDirectory("lint/report");
+  private static final Path SCHEMAS = CaseFiles.groupDirectory("schemas");
 
   @TestFactory
   Stream<DynamicTest> reportConformsToSchema() {
-    return Stream.of(Reports.full(), Reports.empty(), Reports.ofSeedManifests())
+    return Stream.of(Reports.withEveryKindOfFinding(), Reports.empty(), Reports.ofSeedManifests())
         .flatMap(report -> Stream.of(ReportFormat.values())
             .map(format -> dynamicTest(
                 format.label() + " " + report.total(), () -> assertValid(format, report))));
@@ -100,7 +100,7 @@ class ReportFormatTest {
   void schemaRejectsInvalidReport() throws IOException {
     Schema sarif = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
         .getSchema(sarifSchema(), InputFormat.JSON);
-    String text = ReportFormat.SARIF.write(Reports.full(), TOOL);
+    String text = ReportFormat.SARIF.write(Reports.withEveryKindOfFinding(), TOOL);
     assertFalse(sarif
         .validate(text.replace("\"startLine\": 14", "\"startLine\": 0"), InputFormat.JSON)
         .isEmpty());
@@ -110,9 +110,10 @@ class ReportFormatTest {
   Stream<DynamicTest> reportMatchesGoldenFile() {
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.fileName(), () -> {
-          String text = format.write(Reports.full(), TOOL);
+          String text = format.write(Reports.withEveryKindOfFinding(), TOOL);
           boolean isLong = format == ReportFormat.JSON || format == ReportFormat.SARIF;
-          Golden.check(EXPECTED.resolve(format.fileName()), isLong ? Golden.json(text) : text);
+          Golden.check(
+              EXPECTED.resolve(format.fileName()), isLong ? Golden.compactJson(text) : text);
         }));
   }
 
@@ -121,10 +122,10 @@ class ReportFormatTest {
     Locale before = Locale.getDefault();
     return Stream.of(ReportFormat.values())
         .map(format -> dynamicTest(format.label(), () -> {
-          String text = format.write(Reports.full(), TOOL);
+          String text = format.write(Reports.withEveryKindOfFinding(), TOOL);
           try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertEquals(text, format.write(Reports.full(), TOOL));
+            assertEquals(text, format.write(Reports.withEveryKindOfFinding(), TOOL));
           } finally {
             Locale.setDefault(before);
           }
@@ -151,7 +152,7 @@ class ReportFormatTest {
 
   @Test
   void writesOneGitHubCommandPerFinding() {
-    List<String> lines = GitHubCommands.lines(Reports.full(), TOOL);
+    List<String> lines = GitHubCommands.lines(Reports.withEveryKindOfFinding(), TOOL);
     assertEquals(
         List.of(
             "::error file=platform/orders/deploy/a b&c/kafka.yaml,line=14,col=7,title=KK3501 no-write-slack"
@@ -185,13 +186,14 @@ class ReportFormatTest {
   @Test
   void reportFilesAreNeverReadAsManifests(@TempDir Path folder) throws IOException {
     int number = 0;
-    for (LintReport report : List.of(Reports.empty(), Reports.full())) {
+    for (LintReport report : List.of(Reports.empty(), Reports.withEveryKindOfFinding())) {
       for (ReportFormat format : ReportFormat.values()) {
         Path own = Files.createDirectories(folder.resolve("reports-" + number++));
         Files.writeString(own.resolve(format.fileName()), format.write(report, TOOL));
       }
     }
-    Files.writeString(folder.resolve("moved.json"), RehearsalJson.write(Rehearsals.holds()));
+    Files.writeString(
+        folder.resolve("moved.json"), RehearsalJson.write(Rehearsals.passingRehearsal()));
     Findings findings = new Findings();
     assertEquals(List.of(), ManifestSource.find(folder, "k8s", findings));
     assertEquals(List.of(), findings.sorted());

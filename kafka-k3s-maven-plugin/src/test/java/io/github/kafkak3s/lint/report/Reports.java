@@ -42,7 +42,7 @@ final class Reports {
   static final String NASTY =
       "\"quoted\" <b>&amp; \\ \u0001\u001b[31m \t 100% a,b: é 😀 \n:: ]]> \u2028\uFFFE";
 
-  private static final Path SEED = CaseFiles.group("lint/seed/manifests");
+  private static final Path SEED = CaseFiles.groupDirectory("lint/seed/manifests");
 
   private static final Rule SLACK =
       rule("KK3501", "no-write-slack", Impact.UNAVAILABLE, ERROR, "any restart stalls acks=all");
@@ -65,7 +65,7 @@ final class Reports {
   }
 
   /** Returns a report with every kind of finding, and with texts and names that need escaping. */
-  static LintReport full() {
+  static LintReport withEveryKindOfFinding() {
     Place place = new Place("deploy/a b&c/kafka.yaml", 14, 7, "/spec/x~1y");
     Place other = new Place("kafka.yaml", 3, 1, "");
     return of(List.of(
@@ -84,10 +84,10 @@ final class Reports {
                 "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef"),
             false),
         new Finding(GRACE, WARNING, place, NASTY, "")
-            .identifiedAs(new Finding.Identity(
+            .withIdentity(new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),
         new Finding(QUIET, INFO, Place.ofFile("kafka.yaml"), "the whole file", "write more")
-            .identifiedAs(
+            .withIdentity(
                 new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
   }
 

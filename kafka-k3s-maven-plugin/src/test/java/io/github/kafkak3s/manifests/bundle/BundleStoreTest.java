@@ -43,10 +43,10 @@ class BundleStoreTest {
 
   @BeforeEach
   void createFileSystem() throws IOException {
-    use(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
+    useProjectDirectory(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
   }
 
-  private void use(Path newProject) throws IOException {
+  private void useProjectDirectory(Path newProject) throws IOException {
     project = newProject;
     output = project.resolve("deploy");
     Files.createDirectories(project);
@@ -59,7 +59,7 @@ class BundleStoreTest {
   @ParameterizedTest
   @MethodSource("systems")
   void secondRunWritesNothing(Configuration system) throws IOException {
-    use(Jimfs.newFileSystem(system).getPath("project").toAbsolutePath());
+    useProjectDirectory(Jimfs.newFileSystem(system).getPath("project").toAbsolutePath());
     GeneratedOutput emission = compiledOutput("one", "dev", "prod");
     WriteResult first = generate(emission);
     assertEquals(
@@ -72,7 +72,7 @@ class BundleStoreTest {
             "deploy/prod/kustomization.yaml",
             "deploy/images.txt"),
         first.written());
-    assertEquals(files(emission), onDisk());
+    assertEquals(expectedFiles(emission), readFilesOnDisk());
     for (Path file : regularFiles()) {
       Files.setLastModifiedTime(file, FileTime.from(LONG_AGO));
     }
@@ -105,7 +105,7 @@ class BundleStoreTest {
             "deploy/dev/.a.yaml.0123.kafka-k3s-tmp", FileState.LEFTOVER,
             "deploy/dev/.a.yaml.kafka-k3s-tmp", FileState.LEFTOVER,
             "deploy/.images.txt.0123.kafka-k3s-tmp", FileState.LEFTOVER),
-        drift(compiledOutput("one", "dev")));
+        driftByFileName(compiledOutput("one", "dev")));
     WriteResult outcome = generate(compiledOutput("one", "dev"));
     assertEquals(List.of("deploy/dev/b.yaml", "deploy/images.txt"), outcome.written());
     assertEquals(2, outcome.unchanged());
@@ -116,11 +116,11 @@ class BundleStoreTest {
             "deploy/dev/stale.yaml",
             "deploy/.images.txt.0123.kafka-k3s-tmp"),
         outcome.removed());
-    Map<String, String> expected = new TreeMap<>(files(compiledOutput("one", "dev")));
+    Map<String, String> expected = new TreeMap<>(expectedFiles(compiledOutput("one", "dev")));
     expected.put("dev/mine.yaml", "mine: true\n");
     expected.put("dev/.gitignore", "*.log\n");
     expected.put("dev/kafka-ca.crt", "-----BEGIN CERTIFICATE-----\n");
-    assertEquals(expected, onDisk());
+    assertEquals(expected, readFilesOnDisk());
   }
 
   @Test
@@ -129,7 +129,7 @@ class BundleStoreTest {
     Files.writeString(output.resolve("dev/.argocd-source.yaml"), "kustomize: {}\n");
     assertEquals(
         Map.of("deploy/dev/.argocd-source.yaml", FileState.OVERRIDE),
-        drift(compiledOutput("one", "dev")));
+        driftByFileName(compiledOutput("one", "dev")));
   }
 
   @Test
@@ -144,7 +144,7 @@ class BundleStoreTest {
 
     Path mixed = output.resolve("dev/a.yaml");
     Files.writeString(mixed, Files.readString(mixed).replaceFirst("one\r\n", "one\n"));
-    assertEquals(Map.of("deploy/dev/a.yaml", FileState.EDITED), drift(emission));
+    assertEquals(Map.of("deploy/dev/a.yaml", FileState.EDITED), driftByFileName(emission));
     assertTrue(new BundleStore(output, "deploy")
         .diff(compare(emission), 50)
         .contains("-" + Ownership.HEADER + "\\r"));
@@ -152,7 +152,7 @@ class BundleStoreTest {
 
     // A stale generated file is recognized with either line ending.
     Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\r\nx: 1\r\n");
-    assertEquals(Map.of("deploy/dev/stale.yaml", FileState.STALE), drift(emission));
+    assertEquals(Map.of("deploy/dev/stale.yaml", FileState.STALE), driftByFileName(emission));
   }
 
   @Test
@@ -162,24 +162,30 @@ class BundleStoreTest {
     Path file = output.resolve("dev/kustomization.yaml");
     String text = Files.readString(file);
     long lines = text.chars().filter(c -> c == '\n').count();
-    Files.writeString(file, text + "\r".repeat((int) lines)); // Give the file the same size that it would have with CRLF line endings.
-    assertEquals(Map.of("deploy/dev/kustomization.yaml", FileState.EDITED), drift(emission));
+    Files.writeString(
+        file,
+        text
+            + "\r".repeat((int)
+                lines)); // Give the file the same size that it would have with CRLF line endings.
+    assertEquals(
+        Map.of("deploy/dev/kustomization.yaml", FileState.EDITED), driftByFileName(emission));
   }
 
   @Test
   void writesNothingWhenUserFileConflicts() throws IOException {
     generate(compiledOutput("one", "dev", "prod"));
-    Map<String, String> before = new HashMap<>(onDisk());
-    String foreign = "# " + Ownership.HEADER + "\n"; // This line resembles the generated-file header but does not match it exactly.
+    Map<String, String> before = new HashMap<>(readFilesOnDisk());
+    String foreign = "# " + Ownership.HEADER
+        + "\n"; // This line resembles the generated-file header but does not match it exactly.
     Files.writeString(output.resolve("prod/b.yaml"), foreign);
     before.put("prod/b.yaml", foreign);
-    List<Finding> findings = refused(compiledOutput("two", "dev", "prod"));
+    List<Finding> findings = assertWriteRejected(compiledOutput("two", "dev", "prod"));
     assertEquals(
         List.of(
             "deploy/prod/b.yaml: error KK0015 foreign-file: this was not generated by this plugin: its first line is not the header of"
                 + " generated files"),
-        texts(findings));
-    assertEquals(before, onDisk());
+        findingTexts(findings));
+    assertEquals(before, readFilesOnDisk());
   }
 
   @ParameterizedTest
@@ -187,11 +193,14 @@ class BundleStoreTest {
   void recognizesHeaderOnlyAsExactFirstLine(String start) throws IOException {
     Files.createDirectories(output.resolve("dev"));
     Files.writeString(output.resolve("dev/a.yaml"), start + Ownership.HEADER);
-    assertEquals(FileState.FOREIGN, drift(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
+    assertEquals(
+        FileState.FOREIGN, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
     Files.writeString(output.resolve("dev/a.yaml"), Ownership.HEADER);
-    assertEquals(FileState.EDITED, drift(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
+    assertEquals(
+        FileState.EDITED, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
     Files.writeString(output.resolve("dev/a.yaml"), Ownership.HEADER + "!\n");
-    assertEquals(FileState.FOREIGN, drift(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
+    assertEquals(
+        FileState.FOREIGN, driftByFileName(compiledOutput("one", "dev")).get("deploy/dev/a.yaml"));
   }
 
   @Test
@@ -206,15 +215,15 @@ class BundleStoreTest {
             "deploy/dev/kustomization.yaml", FileState.MISSING,
             "deploy/dev/other.yaml", FileState.EXTRA,
             "deploy/images.txt", FileState.MISSING),
-        drift(compiledOutput("one", "dev")));
+        driftByFileName(compiledOutput("one", "dev")));
     assertEquals(List.of(), generate(compiledOutput("one", "dev")).removed());
   }
 
   @Test
   void rejectsDirectoryAtFilePath() throws IOException {
     Files.createDirectories(output.resolve("dev/a.yaml"));
-    assertEquals(List.of("KK0015"), ids(refused(compiledOutput("one", "dev"))));
-    assertEquals(Map.of(), onDisk());
+    assertEquals(List.of("KK0015"), ruleIds(assertWriteRejected(compiledOutput("one", "dev"))));
+    assertEquals(Map.of(), readFilesOnDisk());
   }
 
   @ParameterizedTest
@@ -222,27 +231,27 @@ class BundleStoreTest {
   void rejectsFileAtDirectoryPath(String path) throws IOException {
     Files.createDirectories(project.resolve(path).getParent());
     Files.writeString(project.resolve(path), "I was here\n");
-    List<Finding> findings = refused(compiledOutput("one", "dev"));
+    List<Finding> findings = assertWriteRejected(compiledOutput("one", "dev"));
     assertEquals(
         List.of(
             path
                 + ": error KK0014 unwritable-output: this is a file, but a directory is needed at this path"),
-        texts(findings));
+        findingTexts(findings));
     assertEquals("I was here\n", Files.readString(project.resolve(path)));
   }
 
   @Test
   void rejectsOutputDirectoryWhoseParentIsAFile(@TempDir Path real) throws IOException {
-    use(real);
+    useProjectDirectory(real);
     Files.writeString(output, "I was here\n");
     for (Path base : List.of(real, Jimfs.newFileSystem(Configuration.unix()).getPath("/project"))) {
-      use(base);
+      useProjectDirectory(base);
       Files.writeString(output, "I was here\n");
       Findings findings = new Findings();
       BundleStore store = new BundleStore(output.resolve("below/it"), "deploy/below/it");
       Optional<Comparison> comparison = store.compare(compiledOutput("one", "dev"), findings);
       comparison.ifPresent(found -> assertEquals(Optional.empty(), store.write(found, findings)));
-      assertEquals(List.of("KK0014"), ids(findings.sorted()));
+      assertEquals(List.of("KK0014"), ruleIds(findings.sorted()));
       assertEquals("I was here\n", Files.readString(output));
     }
   }
@@ -253,7 +262,7 @@ class BundleStoreTest {
     Path target = project.resolve("elsewhere");
     for (boolean toDirectory : new boolean[] {true, false}) {
       for (boolean dangling : new boolean[] {true, false}) {
-        use(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
+        useProjectDirectory(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
         target = project.resolve("elsewhere");
         if (!dangling && toDirectory) {
           Files.createDirectory(target);
@@ -263,8 +272,8 @@ class BundleStoreTest {
         Files.createDirectories(project.resolve(path).getParent());
         Files.createSymbolicLink(project.resolve(path), target);
         Map<String, String> before = snapshotProject();
-        List<Finding> findings = refused(compiledOutput("one", "dev"));
-        assertEquals(List.of("KK0015"), ids(findings));
+        List<Finding> findings = assertWriteRejected(compiledOutput("one", "dev"));
+        assertEquals(List.of("KK0015"), ruleIds(findings));
         assertEquals(path, findings.get(0).place().file());
         assertEquals(before, snapshotProject());
         assertTrue(Files.isSymbolicLink(project.resolve(path)));
@@ -279,7 +288,8 @@ class BundleStoreTest {
     Files.createSymbolicLink(output.resolve("dev/old.yaml"), elsewhere);
     Files.createSymbolicLink(output.resolve("old"), project);
     assertEquals(
-        Map.of("deploy/dev/old.yaml", FileState.EXTRA), drift(compiledOutput("one", "dev")));
+        Map.of("deploy/dev/old.yaml", FileState.EXTRA),
+        driftByFileName(compiledOutput("one", "dev")));
     assertEquals(List.of(), generate(compiledOutput("two", "dev")).removed());
     assertTrue(Files.exists(elsewhere));
   }
@@ -300,10 +310,11 @@ class BundleStoreTest {
     Files.writeString(output.resolve("gitops/application.yaml"), Ownership.HEADER + "\n");
     Files.createDirectories(output.resolve("other"));
     Files.writeString(output.resolve("other/mine.yaml"), "mine: true\n");
-    Map<String, String> before = onDisk();
-    assertEquals(Map.of("deploy/prod", FileState.GONE), drift(compiledOutput("one", "dev")));
+    Map<String, String> before = readFilesOnDisk();
+    assertEquals(
+        Map.of("deploy/prod", FileState.GONE), driftByFileName(compiledOutput("one", "dev")));
     generate(compiledOutput("one", "dev"));
-    assertEquals(before, onDisk());
+    assertEquals(before, readFilesOnDisk());
     GeneratedOutput part =
         new GeneratedOutput(compiledOutput("one", "dev").bundles(), "image-one\n", false);
     assertTrue(compare(part).isClean());
@@ -313,7 +324,7 @@ class BundleStoreTest {
   void changesNothingWhenDiskIsFull() throws IOException {
     Configuration small =
         Configuration.unix().toBuilder().setBlockSize(256).setMaxSize(256 * 40).build();
-    use(Jimfs.newFileSystem(small).getPath("/project"));
+    useProjectDirectory(Jimfs.newFileSystem(small).getPath("/project"));
     generate(compiledOutput("one", "dev"));
     Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\n");
     Map<String, String> before = snapshotProject();
@@ -326,7 +337,7 @@ class BundleStoreTest {
         List.of(
             "deploy/dev/a.yaml: error KK0014 unwritable-output: this cannot be written: out of disk space;"
                 + " nothing was written"),
-        texts(findings.sorted()));
+        findingTexts(findings.sorted()));
     assertEquals(before, snapshotProject());
     generate(compiledOutput("two", "dev"));
     assertTrue(compare(compiledOutput("two", "dev")).isClean());
@@ -338,12 +349,12 @@ class BundleStoreTest {
       names = {"CREATE_DIRECTORY", "CREATE_FILE", "MOVE"})
   void ioErrorLeavesNoPartialOrTemporaryFiles(Operation failing) throws IOException {
     for (int nth = 1; nth <= 8; nth++) {
-      use(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
+      useProjectDirectory(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
       GeneratedOutput old = compiledOutput("one", "dev");
       generate(old);
       GeneratedOutput wanted = compiledOutput("two", "dev", "prod");
       int[] count = {nth};
-      Path faulty = FaultyFileSystem.over(output, (operation, path) -> {
+      Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
         if (operation == failing && --count[0] == 0) {
           throw new FileSystemException(path.toString(), null, "No space left on device");
         }
@@ -368,7 +379,7 @@ class BundleStoreTest {
                       : "No space left on device; " + written + " of 6 files were written"),
           finding.message());
       assertFalse(finding.message().contains("/project"), finding.message());
-      Map<String, String> expected = new TreeMap<>(files(old));
+      Map<String, String> expected = new TreeMap<>(expectedFiles(old));
       List<String> order = List.of(
           "dev/a.yaml",
           "dev/b.yaml",
@@ -376,11 +387,13 @@ class BundleStoreTest {
           "prod/b.yaml",
           "prod/kustomization.yaml",
           "images.txt");
-      order.subList(0, written).forEach(name -> expected.put(name, files(wanted).get(name)));
-      assertEquals(expected, onDisk());
+      order
+          .subList(0, written)
+          .forEach(name -> expected.put(name, expectedFiles(wanted).get(name)));
+      assertEquals(expected, readFilesOnDisk());
       assertEquals(written > 2, Files.exists(output.resolve("prod")));
       generate(wanted);
-      assertEquals(files(wanted), onDisk());
+      assertEquals(expectedFiles(wanted), readFilesOnDisk());
     }
   }
 
@@ -388,7 +401,7 @@ class BundleStoreTest {
   void reportsAllFilesWrittenWhenDeleteFails() throws IOException {
     generate(compiledOutput("one", "dev"));
     Files.writeString(output.resolve("dev/stale.yaml"), Ownership.HEADER + "\n");
-    Path faulty = FaultyFileSystem.over(output, (operation, path) -> {
+    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
       if (operation == Operation.DELETE) {
         throw new AccessDeniedException(path.toString());
       }
@@ -402,7 +415,7 @@ class BundleStoreTest {
         List.of(
             "deploy/dev/stale.yaml: error KK0014 unwritable-output: this cannot be removed: access denied;"
                 + " 3 of 3 files were written"),
-        texts(findings.sorted()));
+        findingTexts(findings.sorted()));
   }
 
   @ParameterizedTest
@@ -412,7 +425,7 @@ class BundleStoreTest {
   void reportsReadErrors(Operation failing) throws IOException {
     generate(compiledOutput("one", "dev"));
     AtomicReference<Path> failed = new AtomicReference<>();
-    Path faulty = FaultyFileSystem.over(output, (operation, path) -> {
+    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
       if (operation == failing) {
         failed.set(path);
         throw new AccessDeniedException(path.toString());
@@ -425,7 +438,7 @@ class BundleStoreTest {
     String name = failing == Operation.LIST ? "deploy" : "deploy/dev/a.yaml";
     assertEquals(
         List.of(name + ": error KK0014 unwritable-output: this cannot be read: access denied"),
-        texts(findings.sorted()));
+        findingTexts(findings.sorted()));
     assertEquals(name, project.relativize(failed.get()).toString());
   }
 
@@ -434,7 +447,7 @@ class BundleStoreTest {
     GeneratedOutput wanted = compiledOutput("one", "dev");
     int[] moves = {0};
     Files.createDirectories(output);
-    Path faulty = FaultyFileSystem.over(output, (operation, path) -> {
+    Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
       if (operation == Operation.MOVE && moves[0]++ % 2 == 0) {
         for (Path file : regularFiles()) {
           if (Ownership.isTemporary(file.getFileName().toString())) {
@@ -446,13 +459,13 @@ class BundleStoreTest {
     Findings findings = new Findings();
     BundleStore store = new BundleStore(faulty, "deploy");
     store.write(store.compare(wanted, findings).orElseThrow(), findings);
-    assertEquals(List.of(), texts(findings.sorted()));
-    assertEquals(files(wanted), onDisk());
+    assertEquals(List.of(), findingTexts(findings.sorted()));
+    assertEquals(expectedFiles(wanted), readFilesOnDisk());
   }
 
   @Test
   void concurrentRunsLeaveNoPartialFiles(@TempDir Path real) throws Exception {
-    use(real);
+    useProjectDirectory(real);
     List<GeneratedOutput> wanted = List.of(
         compiledOutput("one " + "x".repeat(50_000), "dev"),
         compiledOutput("two " + "y".repeat(50_000), "dev"));
@@ -477,24 +490,25 @@ class BundleStoreTest {
     for (Thread writer : writers) {
       writer.join();
     }
-    assertEquals(List.of(), texts(unexpected));
-    for (Map.Entry<String, String> file : onDisk().entrySet()) {
+    assertEquals(List.of(), findingTexts(unexpected));
+    for (Map.Entry<String, String> file : readFilesOnDisk().entrySet()) {
       if (!Ownership.isTemporary(file.getKey().replace("dev/", ""))) {
         assertTrue(
-            wanted.stream().anyMatch(e -> file.getValue().equals(files(e).get(file.getKey()))),
+            wanted.stream()
+                .anyMatch(e -> file.getValue().equals(expectedFiles(e).get(file.getKey()))),
             file.getKey());
       }
     }
     generate(wanted.get(0));
-    assertEquals(files(wanted.get(0)), onDisk());
+    assertEquals(expectedFiles(wanted.get(0)), readFilesOnDisk());
   }
 
   @Test
   void handlesCaseInsensitiveFileSystem() throws IOException {
-    use(Jimfs.newFileSystem(Configuration.osX()).getPath("/project"));
+    useProjectDirectory(Jimfs.newFileSystem(Configuration.osX()).getPath("/project"));
     Files.createDirectories(output.resolve("dev"));
     Files.writeString(output.resolve("dev/A.yaml"), "mine: true\n");
-    assertEquals(List.of("KK0015"), ids(refused(compiledOutput("one", "dev"))));
+    assertEquals(List.of("KK0015"), ruleIds(assertWriteRejected(compiledOutput("one", "dev"))));
     Files.writeString(output.resolve("dev/A.yaml"), Ownership.HEADER + "\nold: true\n");
     WriteResult outcome = generate(compiledOutput("one", "dev"));
     assertEquals(List.of(), outcome.removed());
@@ -542,7 +556,7 @@ class BundleStoreTest {
     GeneratedOutput emission = compiledOutput("one", names);
     generate(emission);
     Map<Operation, Integer> counts = new HashMap<>();
-    Path counting = FaultyFileSystem.over(
+    Path counting = FaultyFileSystem.wrapWithFault(
         output, (operation, path) -> counts.merge(operation, 1, Integer::sum));
     Findings findings = new Findings();
     assertTrue(new BundleStore(counting, "deploy")
@@ -567,12 +581,12 @@ class BundleStoreTest {
   private Comparison compare(GeneratedOutput emission) {
     Findings findings = new Findings();
     Optional<Comparison> comparison = new BundleStore(output, "deploy").compare(emission, findings);
-    assertEquals(List.of(), texts(findings.sorted()));
+    assertEquals(List.of(), findingTexts(findings.sorted()));
     return comparison.orElseThrow();
   }
 
-  private Map<String, FileState> drift(GeneratedOutput emission) {
-    return compare(emission).drift().stream()
+  private Map<String, FileState> driftByFileName(GeneratedOutput emission) {
+    return compare(emission).driftedFiles().stream()
         .collect(Collectors.toMap(Comparison.Item::name, Comparison.Item::state));
   }
 
@@ -580,26 +594,26 @@ class BundleStoreTest {
     Findings findings = new Findings();
     Optional<WriteResult> outcome =
         new BundleStore(output, "deploy").write(compare(emission), findings);
-    assertEquals(List.of(), texts(findings.sorted()));
+    assertEquals(List.of(), findingTexts(findings.sorted()));
     return outcome.orElseThrow();
   }
 
-  private List<Finding> refused(GeneratedOutput emission) {
+  private List<Finding> assertWriteRejected(GeneratedOutput emission) {
     Findings findings = new Findings();
     assertEquals(
         Optional.empty(), new BundleStore(output, "deploy").write(compare(emission), findings));
     return findings.sorted();
   }
 
-  private static List<String> texts(List<Finding> findings) {
+  private static List<String> findingTexts(List<Finding> findings) {
     return findings.stream().map(Finding::toString).toList();
   }
 
-  private static List<String> ids(List<Finding> findings) {
+  private static List<String> ruleIds(List<Finding> findings) {
     return findings.stream().map(finding -> finding.rule().id()).toList();
   }
 
-  private static Map<String, String> files(GeneratedOutput emission) {
+  private static Map<String, String> expectedFiles(GeneratedOutput emission) {
     Map<String, String> files = new TreeMap<>(Map.of("images.txt", emission.images()));
     for (Bundle bundle : emission.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
@@ -613,7 +627,7 @@ class BundleStoreTest {
     }
   }
 
-  private Map<String, String> onDisk() throws IOException {
+  private Map<String, String> readFilesOnDisk() throws IOException {
     Map<String, String> files = new TreeMap<>();
     for (Path file : regularFiles()) {
       String name = output.relativize(file).toString().replace('\\', '/');

@@ -37,10 +37,10 @@ class CanonicalOrderTest {
         "kustomization.yaml"
       })
   void restoresCanonicalOrderOfShuffledKeys(String file) throws IOException {
-    String expected = Files.readString(CaseFiles.group(EXAMPLE).resolve(file));
+    String expected = Files.readString(CaseFiles.groupDirectory(EXAMPLE).resolve(file));
     Map<String, Object> object = new Yaml().load(expected);
     for (int seed = 0; seed < 20; seed++) {
-      Map<String, Object> shuffled = shuffled(object, new Random(seed));
+      Map<String, Object> shuffled = shuffleKeys(object, new Random(seed));
       String written = Ownership.HEADER + "\n" + YamlWriter.write(CanonicalOrder.of(shuffled));
       assertEquals(expected, written);
     }
@@ -75,7 +75,7 @@ class CanonicalOrderTest {
   }
 
   /** Shuffles the keys of a Kubernetes object. Free-form maps such as labels keep their order. */
-  private static Map<String, Object> shuffled(Map<String, Object> object, Random random) {
+  private static Map<String, Object> shuffleKeys(Map<String, Object> object, Random random) {
     List<String> keys = new ArrayList<>(object.keySet());
     Collections.shuffle(keys, random);
     Map<String, Object> result = new LinkedHashMap<>();
@@ -88,10 +88,11 @@ class CanonicalOrderTest {
     return result;
   }
 
-  @SuppressWarnings("unchecked") // The cast is safe because all map keys in the test files are strings.
+  @SuppressWarnings(
+      "unchecked") // The cast is safe because all map keys in the test files are strings.
   private static Object shuffledValue(Object value, Random random) {
     if (value instanceof Map<?, ?> map) {
-      return shuffled((Map<String, Object>) map, random);
+      return shuffleKeys((Map<String, Object>) map, random);
     }
     return value instanceof List<?> list
         ? list.stream().map(item -> shuffledValue(item, random)).toList()

@@ -57,7 +57,7 @@ final class FaultyFileSystem extends FileSystem {
   }
 
   /** Wraps a path in a fault-injecting file system. The hook receives the unwrapped path. */
-  static Path over(Path path, Fault fault) {
+  static Path wrapWithFault(Path path, Fault fault) {
     return new FaultyFileSystem(path.getFileSystem(), fault).wrap(path);
   }
 
@@ -109,14 +109,15 @@ final class FaultyFileSystem extends FileSystem {
       return real.provider();
     }
 
-    private Path checked(Operation operation, Path path) throws IOException {
+    private Path runHookAndUnwrap(Operation operation, Path path) throws IOException {
       fault.check(operation, unwrap(path));
       return unwrap(path);
     }
 
-    private Path opened(Path path, Set<? extends OpenOption> options) throws IOException {
+    private Path runOpenHookAndUnwrap(Path path, Set<? extends OpenOption> options)
+        throws IOException {
       boolean writes = options.contains(StandardOpenOption.WRITE);
-      return checked(writes ? Operation.CREATE_FILE : Operation.READ, path);
+      return runHookAndUnwrap(writes ? Operation.CREATE_FILE : Operation.READ, path);
     }
 
     @Override
@@ -143,21 +144,21 @@ final class FaultyFileSystem extends FileSystem {
     public FileChannel newFileChannel(
         Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
         throws IOException {
-      return real().newFileChannel(opened(path, options), options, attributes);
+      return real().newFileChannel(runOpenHookAndUnwrap(path, options), options, attributes);
     }
 
     @Override
     public SeekableByteChannel newByteChannel(
         Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
         throws IOException {
-      return real().newByteChannel(opened(path, options), options, attributes);
+      return real().newByteChannel(runOpenHookAndUnwrap(path, options), options, attributes);
     }
 
     @Override
     public DirectoryStream<Path> newDirectoryStream(
         Path directory, DirectoryStream.Filter<? super Path> filter) throws IOException {
       DirectoryStream<Path> entries =
-          real().newDirectoryStream(checked(Operation.LIST, directory), filter);
+          real().newDirectoryStream(runHookAndUnwrap(Operation.LIST, directory), filter);
       return new DirectoryStream<>() {
         @Override
         public Iterator<Path> iterator() {
@@ -184,12 +185,12 @@ final class FaultyFileSystem extends FileSystem {
 
     @Override
     public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
-      real().createDirectory(checked(Operation.CREATE_DIRECTORY, directory), attributes);
+      real().createDirectory(runHookAndUnwrap(Operation.CREATE_DIRECTORY, directory), attributes);
     }
 
     @Override
     public void delete(Path path) throws IOException {
-      real().delete(checked(Operation.DELETE, path));
+      real().delete(runHookAndUnwrap(Operation.DELETE, path));
     }
 
     @Override
@@ -199,7 +200,7 @@ final class FaultyFileSystem extends FileSystem {
 
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
-      checked(Operation.MOVE, target);
+      runHookAndUnwrap(Operation.MOVE, target);
       real().move(unwrap(source), unwrap(target), options);
     }
 

@@ -58,7 +58,7 @@ class KilledWriterTest {
     Map<String, Set<String>> whole = new TreeMap<>();
     foreign.forEach((name, text) -> whole.put(name, Set.of(text)));
     for (int i = 0; i < VARIANTS; i++) {
-      files(compiledOutput(i))
+      expectedFiles(compiledOutput(i))
           .forEach((name, text) ->
               whole.computeIfAbsent(name, key -> new HashSet<>()).add(text));
     }
@@ -67,7 +67,7 @@ class KilledWriterTest {
     for (int kill = 0; kill < KILLS; kill++) {
       runAndKill(output, random);
       int temporary = 0;
-      Map<String, String> found = onDisk(output);
+      Map<String, String> found = readFilesOnDisk(output);
       for (Map.Entry<String, String> file : found.entrySet()) {
         Path name = Path.of(file.getKey());
         if (!foreign.containsKey(file.getKey())
@@ -83,9 +83,9 @@ class KilledWriterTest {
       interrupted += temporary > 0 ? 1 : 0;
       GeneratedOutput next = compiledOutput(random.nextInt(VARIANTS));
       write(output, next);
-      Map<String, String> repaired = new TreeMap<>(files(next));
+      Map<String, String> repaired = new TreeMap<>(expectedFiles(next));
       repaired.putAll(foreign);
-      assertEquals(repaired, onDisk(output));
+      assertEquals(repaired, readFilesOnDisk(output));
     }
     assertTrue(interrupted > 0, "no kill interrupted a write");
   }
@@ -134,7 +134,7 @@ class KilledWriterTest {
     return new GeneratedOutput(bundles, "image:" + variant + "\n", true);
   }
 
-  private static Map<String, String> files(GeneratedOutput emission) {
+  private static Map<String, String> expectedFiles(GeneratedOutput emission) {
     Map<String, String> files = new TreeMap<>(Map.of(GeneratedOutput.IMAGES, emission.images()));
     for (Bundle bundle : emission.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
@@ -142,7 +142,7 @@ class KilledWriterTest {
     return files;
   }
 
-  private static Map<String, String> onDisk(Path output) throws IOException {
+  private static Map<String, String> readFilesOnDisk(Path output) throws IOException {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(output)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {

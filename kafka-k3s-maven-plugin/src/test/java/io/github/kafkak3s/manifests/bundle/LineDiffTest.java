@@ -35,7 +35,7 @@ class LineDiffTest {
   void equalTextsHaveNoDiff() {
     assertEquals(
         List.of(),
-        LineDiff.unified("f", "a\n".getBytes(StandardCharsets.UTF_8), "compiled", "a\n"));
+        LineDiff.unifiedDiff("f", "a\n".getBytes(StandardCharsets.UTF_8), "compiled", "a\n"));
   }
 
   @Test
@@ -43,7 +43,7 @@ class LineDiffTest {
     byte[] huge = new byte[(1 << 20) + 1];
     assertEquals(
         List.of("--- f", "+++ f (compiled)", "too large to compare: 1048577 bytes"),
-        LineDiff.unified("f", huge, "compiled", "a\n"));
+        LineDiff.unifiedDiff("f", huge, "compiled", "a\n"));
     List<String> replaced = diff("a\n".repeat(5_000), "b\n".repeat(5_000));
     assertEquals(10_001, replaced.size());
   }
@@ -53,8 +53,8 @@ class LineDiffTest {
   void diffIsMinimalAndMatchesBothTexts(
       @ForAll @Size(max = 8) List<@CharRange(from = 'a', to = 'c') Character> before,
       @ForAll @Size(max = 8) List<@CharRange(from = 'a', to = 'c') Character> after) {
-    String from = lines(before);
-    String to = lines(after);
+    String from = oneCharacterPerLine(before);
+    String to = oneCharacterPerLine(after);
     List<String> left = new ArrayList<>();
     List<String> right = new ArrayList<>();
     List<String> shown = diff(from, to);
@@ -70,9 +70,9 @@ class LineDiffTest {
     }
     assertEquals(from.equals(to), shown.isEmpty());
     if (!shown.isEmpty()) {
-      assertTrue(from.contains(text(left))
+      assertTrue(from.contains(joinLines(left))
           || shown.stream().filter(l -> l.startsWith("@@")).count() > 1);
-      assertTrue(to.contains(text(right))
+      assertTrue(to.contains(joinLines(right))
           || shown.stream().filter(l -> l.startsWith("@@")).count() > 1);
       int common = commonSubsequence(before, after);
       assertEquals(
@@ -93,17 +93,17 @@ class LineDiffTest {
         : Math.max(commonSubsequence(shortA, b), commonSubsequence(a, shortB));
   }
 
-  private static String lines(List<Character> characters) {
+  private static String oneCharacterPerLine(List<Character> characters) {
     return characters.stream().map(c -> c + "\n").collect(Collectors.joining());
   }
 
-  private static String text(List<String> lines) {
+  private static String joinLines(List<String> lines) {
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
   private static List<String> diff(String before, String after) {
     List<String> lines =
-        LineDiff.unified("f", before.getBytes(StandardCharsets.UTF_8), "compiled", after);
+        LineDiff.unifiedDiff("f", before.getBytes(StandardCharsets.UTF_8), "compiled", after);
     return lines.isEmpty() ? lines : lines.subList(2, lines.size());
   }
 }

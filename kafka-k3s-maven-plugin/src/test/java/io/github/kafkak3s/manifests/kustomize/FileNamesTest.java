@@ -16,6 +16,6 @@ class FileNamesTest {
     "., kafka, ./kafka"
   })
   void resolvedPathKeepsDirectoryPrefix(String directory, String path, String name) {
-    assertEquals(name, FileNames.resolved(directory, path));
+    assertEquals(name, FileNames.resolve(directory, path));
   }
 }

@@ -80,7 +80,7 @@ class KustomizeConformanceTest {
   @TestFactory
   Stream<DynamicTest> matchesKustomizeForOverlays(@TempDir Path root) throws IOException {
     String[] cases =
-        Files.readString(CaseFiles.group("kustomize/overlays.txt")).split("(?m)^== ", -1);
+        Files.readString(CaseFiles.groupDirectory("kustomize/overlays.txt")).split("(?m)^== ", -1);
     write(root.resolve("base"), cases[0]);
     return IntStream.range(1, cases.length).mapToObj(i -> {
       String[] parts = cases[i].split("\n", 2);
@@ -140,7 +140,7 @@ class KustomizeConformanceTest {
       List<String> lines = parts[1].lines().toList();
       IntStream.range(0, lines.size())
           .filter(i -> lines.get(i).endsWith(MARK))
-          .forEach(i -> marked.add(FileNames.resolved("k", parts[0]) + ":" + (i + 1)));
+          .forEach(i -> marked.add(FileNames.resolve("k", parts[0]) + ":" + (i + 1)));
     }
     CaseFiles.replace(directory, files);
     return marked;
@@ -155,7 +155,7 @@ class KustomizeConformanceTest {
         .orElseGet(() -> ManifestSource.find(directory, name, unreadable).get(0))
         .read(unreadable);
     Kustomized built = set.kustomized();
-    List<String> reasons = reasons(set, unreadable);
+    List<String> reasons = expectedFailureReasons(set, unreadable);
     // Skip remote resources, which Kustomize would fetch, and components, which Argo CD and Flux
     // never build alone.
     boolean isComponent = set.kustomizations().stream()
@@ -194,7 +194,7 @@ class KustomizeConformanceTest {
   }
 
   /** Returns the linter's reasons why Kustomize would fail (KK9005, KK1005, KK1008, KK1013). */
-  private static List<String> reasons(ManifestSet set, Findings unreadable) {
+  private static List<String> expectedFailureReasons(ManifestSet set, Findings unreadable) {
     List<String> reasons = new ArrayList<>();
     set.kustomized().problems().stream()
         .filter(fault -> fault.effect() != Effect.IGNORED)

@@ -33,7 +33,7 @@ class HostileScriptsTest {
     return new Shell().run(script, ShellFlags.NONE, List.of(ShellText.of("x")), input);
   }
 
-  static void follow(String text) {
+  static void runAndCheckBounds(String text) {
     ScriptRun run = run(text);
     int lines = (int) text.chars().filter(c -> c == '\n').count() + 1;
     for (ScriptRun.Issue gap : run.unresolved()) {
@@ -117,9 +117,9 @@ class HostileScriptsTest {
         "sed -e s/a/b/ "
       })
   void terminatesOnDeeplyNestedSyntax(String part) {
-    follow(part.repeat(REPEATS));
-    follow("if curl; then\n" + part.repeat(300));
-    follow("x=" + part.repeat(300) + " true");
+    runAndCheckBounds(part.repeat(REPEATS));
+    runAndCheckBounds("if curl; then\n" + part.repeat(300));
+    runAndCheckBounds("x=" + part.repeat(300) + " true");
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ class HostileScriptsTest {
         "x=$((1<<9999999999)); y=$((9223372036854775807+1)); z=$((-9223372036854775808/-1))"
       })
   void terminatesOnExpensiveScripts(String script) {
-    follow(script);
+    runAndCheckBounds(script);
   }
 
   /** After a resource limit is exceeded, no value may be reported as known. */

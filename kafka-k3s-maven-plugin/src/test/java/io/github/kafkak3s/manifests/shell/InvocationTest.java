@@ -27,7 +27,7 @@ class InvocationTest {
   })
   void findsProgramAfterWrappers(String line, String expected) {
     List<String> words = List.of(line.split(" "));
-    assertEquals(expected, words.get(Invocation.of(words).script()));
+    assertEquals(expected, words.get(Invocation.of(words).scriptIndex()));
   }
 
   @Test

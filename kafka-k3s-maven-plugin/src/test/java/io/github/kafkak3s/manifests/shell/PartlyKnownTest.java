@@ -24,7 +24,10 @@ class PartlyKnownTest {
    */
   @Provide
   Arbitrary<String> gapped() {
-    return Arbitraries.strings().withChars("ab-?").ofMaxLength(6).map(PartlyKnownTest::raw);
+    return Arbitraries.strings()
+        .withChars("ab-?")
+        .ofMaxLength(6)
+        .map(PartlyKnownTest::withUnknownMarkers);
   }
 
   @Provide
@@ -37,32 +40,32 @@ class PartlyKnownTest {
     return Arbitraries.strings().withChars("ab-*").ofMaxLength(4);
   }
 
-  private static String raw(String text) {
-    return ShellText.squeezed(text.replace('?', ShellText.GAP));
+  private static String withUnknownMarkers(String text) {
+    return ShellText.collapseUnknownParts(text.replace('?', ShellText.GAP));
   }
 
-  private static String filled(String raw, String text) {
+  private static String fillUnknownParts(String raw, String text) {
     return raw.replace(ShellText.ANY, text);
   }
 
   @Property
   void matchesAnyValueOfUnknownParts(@ForAll("gapped") String raw, @ForAll("texts") String text) {
-    assertTrue(covers(raw, filled(raw, text)));
+    assertTrue(covers(raw, fillUnknownParts(raw, text)));
   }
 
   @Property
   void mergedTextMatchesBothInputs(
       @ForAll("gapped") String one, @ForAll("gapped") String other, @ForAll("texts") String text) {
-    String merged = ShellText.merged(one, other);
-    assertTrue(covers(merged, filled(one, text)));
-    assertTrue(covers(merged, filled(other, text)));
+    String merged = ShellText.mergeAlternatives(one, other);
+    assertTrue(covers(merged, fillUnknownParts(one, text)));
+    assertTrue(covers(merged, fillUnknownParts(other, text)));
   }
 
   @Property
   void equalityIsCorrectOrUnknown(
       @ForAll("gapped") String one, @ForAll("gapped") String other, @ForAll("texts") String text) {
-    TriState claim = TriState.equal(one, other);
-    boolean truth = filled(one, text).equals(filled(other, text));
+    TriState claim = TriState.areEqual(one, other);
+    boolean truth = fillUnknownParts(one, text).equals(fillUnknownParts(other, text));
     assertTrue(claim == TriState.UNKNOWN || claim == TriState.of(truth));
   }
 
@@ -74,12 +77,14 @@ class PartlyKnownTest {
     for (String operator : List.of("#", "##", "%", "%%")) {
       String script = "export CUT=\"${VALUE" + operator + pattern + "}\"";
       assertTrue(
-          covers(cut(script, raw), cut(script, filled(raw, text))),
+          covers(
+              evaluateAffixRemoval(script, raw),
+              evaluateAffixRemoval(script, fillUnknownParts(raw, text))),
           () -> raw.replace(ShellText.ANY, "?") + " with " + text + ": " + script);
     }
   }
 
-  private static String cut(String script, String value) {
+  private static String evaluateAffixRemoval(String script, String value) {
     ScriptInput input = new ScriptInput(
         ShellText.unknown(),
         ShellText.unknown(),
@@ -101,9 +106,9 @@ class PartlyKnownTest {
         .plus(ShellText.unknown())
         .plus(ShellText.of(".svc\nlast\n"));
     assertEquals("kafka-<unknown>.svc\nlast\n", text.toString());
-    assertEquals("kafka-?.svc", text.lines().get(0).shown("?"));
-    assertEquals(Optional.of("last"), text.lines().get(1).known());
-    assertEquals(Optional.empty(), text.known());
+    assertEquals("kafka-?.svc", text.lines().get(0).renderWithPlaceholder("?"));
+    assertEquals(Optional.of("last"), text.lines().get(1).valueIfKnown());
+    assertEquals(Optional.empty(), text.valueIfKnown());
     assertEquals(ShellText.of("ab"), ShellText.of("a\0b"));
   }
 

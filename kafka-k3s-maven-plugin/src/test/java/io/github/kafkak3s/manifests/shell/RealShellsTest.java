@@ -82,16 +82,16 @@ class RealShellsTest {
       ScriptGenerator generator = shell.outside
           ? ScriptGenerator.withEnvironmentInputs(seed, shell.isBash)
           : new ScriptGenerator(seed, shell.isBash);
-      String script = generator.script();
+      String script = generator.randomScript();
       Map<String, String> values = new TreeMap<>();
       Map<String, ShellText> claimed = new TreeMap<>();
       if (shell.outside) {
         for (String name : List.of("A", "B")) {
-          values.put(name, generator.value());
+          values.put(name, generator.randomValue());
           claimed.put(name, ShellText.unknown());
         }
       }
-      Map<String, String> real = real(shell.command, script, values, directory);
+      Map<String, String> real = runInRealShell(shell.command, script, values, directory);
       if (real.isEmpty()) {
         return false;
       }
@@ -99,7 +99,7 @@ class RealShellsTest {
       boolean exactly = !shell.outside
           && run.unresolved().stream()
               .noneMatch(gap -> ALLOWED_UNRESOLVED.stream().anyMatch(gap.what()::startsWith));
-      String difference = difference(outcome(run), real, exactly);
+      String difference = describeFirstMismatch(variablesAndFilesOf(run), real, exactly);
       assertTrue(
           difference.isEmpty(),
           () -> values + "\n" + script + run.unresolved() + "\n==> " + difference);
@@ -113,7 +113,7 @@ class RealShellsTest {
    * Describes the first mismatch between the simulated and real results, or returns an empty
    * string.
    */
-  private static String difference(
+  private static String describeFirstMismatch(
       Map<String, ShellText> ours, Map<String, String> real, boolean exactly) {
     Set<String> names = new TreeSet<>(real.keySet());
     names.addAll(ours.keySet());
@@ -145,7 +145,7 @@ class RealShellsTest {
     return Stream.of("/bin/", "/usr/bin/").anyMatch(path -> Files.exists(Path.of(path + program)));
   }
 
-  private static Map<String, String> real(
+  private static Map<String, String> runInRealShell(
       List<String> shell, String script, Map<String, String> environment, Path directory)
       throws IOException, InterruptedException {
     Path file = directory.resolve(".script");
@@ -208,7 +208,7 @@ class RealShellsTest {
     return new Shell().run(text, ShellFlags.NONE, List.of(), input);
   }
 
-  private static Map<String, ShellText> outcome(ScriptRun run) {
+  private static Map<String, ShellText> variablesAndFilesOf(ScriptRun run) {
     Map<String, ShellText> outcome = new TreeMap<>();
     run.environment().forEach((name, value) -> {
       if (!IGNORED_VARIABLES.contains(name)) {

@@ -57,7 +57,7 @@ final class ScriptGenerator {
   }
 
   /** Returns a random value for an environment variable. */
-  String value() {
+  String randomValue() {
     return pick(TEXTS);
   }
 
@@ -65,12 +65,12 @@ final class ScriptGenerator {
     return of.get(random.nextInt(of.size()));
   }
 
-  private int upTo(int bound) {
+  private int randomIntBelow(int bound) {
     return random.nextInt(bound);
   }
 
   /** Returns a random script, with a preamble that sets up files and variables. */
-  String script() {
+  String randomScript() {
     StringBuilder script = new StringBuilder();
     script.append("set -f\n" + (usesEnvironmentInputs ? "" : "A=kafka-2; B='a b'; ")
         + "C=; D=5; N=3\nexport A B C D N\n");
@@ -78,128 +78,145 @@ final class ScriptGenerator {
         "printf '%s\\n' node.id=@ID@ 'k = v w' a-b-c > \"$T/one\"\n: > \"$T/two\"\n: > \"$T/out\"\n");
     // A script with "set -e" or "set -u" may exit inside a function, which exposes the function's
     // local variables. Functions in such scripts therefore use a local variable with a unique name.
-    strict = upTo(4) == 0 && !usesEnvironmentInputs;
+    strict = randomIntBelow(4) == 0 && !usesEnvironmentInputs;
     if (strict) {
       script.append(pick(List.of("set -u\n", "set -e\n", "set -eu\n")));
     }
-    for (int i = 0; i < 3 + upTo(6); i++) {
-      script.append(statement(3));
+    for (int i = 0; i < 3 + randomIntBelow(6); i++) {
+      script.append(randomStatement(3));
     }
     return script.toString();
   }
 
-  private String name() {
+  private String randomVariableName() {
     return pick(NAMES);
   }
 
-  private String file() {
+  private String randomFilePath() {
     return "\"$T/" + pick(FILES) + "\"";
   }
 
-  private String single() {
+  private String randomSingleQuotedText() {
     return "'" + pick(TEXTS).replace("'", "'\\''") + "'";
   }
 
-  private String block(int depth) {
+  private String randomBlock(int depth) {
     StringBuilder block = new StringBuilder();
-    for (int i = 0; i <= upTo(2); i++) {
-      block.append(statement(depth));
+    for (int i = 0; i <= randomIntBelow(2); i++) {
+      block.append(randomStatement(depth));
     }
     return block.toString();
   }
 
-  private String statement(int depth) {
-    int kind = upTo(depth > 0 ? 22 : 9);
-    String name = name();
+  private String randomStatement(int depth) {
+    int kind = randomIntBelow(depth > 0 ? 22 : 9);
+    String name = randomVariableName();
     return switch (kind) {
-      case 0 -> name + "=" + word() + "\n";
-      case 1 -> "export " + name + "=" + word() + "\n";
-      case 2 -> name + "=\"" + inQuotes() + "\"\n";
-      case 3 -> name + "=$(" + pipeline() + ")\n";
-      case 4 -> "N=$((" + sum(2) + "))\n";
-      case 5 -> print() + " >> " + file() + "\n";
-      case 6 -> here();
-      case 7 -> "printf '%s|' " + words() + " >> " + file() + "\n";
-      case 8 -> edit();
+      case 0 -> name + "=" + randomWord() + "\n";
+      case 1 -> "export " + name + "=" + randomWord() + "\n";
+      case 2 -> name + "=\"" + randomQuotedContent() + "\"\n";
+      case 3 -> name + "=$(" + randomPipeline() + ")\n";
+      case 4 -> "N=$((" + randomArithmetic(2) + "))\n";
+      case 5 -> randomPrintCommand() + " >> " + randomFilePath() + "\n";
+      case 6 -> randomHereDocument();
+      case 7 -> "printf '%s|' " + randomWords() + " >> " + randomFilePath() + "\n";
+      case 8 -> randomFileEdit();
       case 9 ->
-        "if " + condition(2) + "; then\n" + block(depth - 1) + "else\n" + block(depth - 1) + "fi\n";
+        "if " + randomCondition(2) + "; then\n" + randomBlock(depth - 1) + "else\n"
+            + randomBlock(depth - 1) + "fi\n";
       case 10 ->
-        "case " + word() + " in\n" + pick(PATTERNS) + "|" + single() + ") " + block(depth - 1)
-            + ";;\n*) " + block(depth - 1) + ";; esac\n";
+        "case " + randomWord() + " in\n" + pick(PATTERNS) + "|" + randomSingleQuotedText() + ") "
+            + randomBlock(depth - 1) + ";;\n*) " + randomBlock(depth - 1) + ";; esac\n";
       case 11 ->
-        "for i in " + words() + "; do\n" + name + "=\"$" + name + "$i\"\n" + block(depth - 1)
-            + "done\n";
-      case 12 -> "for i in 0 1 2; do\nN=$((N + i))\n" + block(depth - 1) + "done\n";
-      case 13 -> usesEnvironmentInputs ? counted(depth) : simple() + "\n";
-      case 14 -> function(depth);
-      case 15 -> "( " + block(depth - 1) + ") >> \"$T/out\"\n";
-      case 16 -> "{ " + block(depth - 1) + "} >> \"$T/out\"\n";
-      case 17 -> "set -- " + words() + "\nB=$#\nC=\"$*\"\nfor i in \"$@\"; do D=\"<$i>$D\"; done\n";
-      case 18 -> usesEnvironmentInputs ? unresolved() : print() + " >> " + file() + "\n";
-      case 19 -> condition(1) + " && " + simple() + " || " + simple() + "\n";
-      case 20 -> pipeline() + " | { cat; echo end; } >> \"$T/out\"\n";
-      default -> bash ? bashStatement() : "! { " + condition(1) + "; } || " + simple() + "\n";
+        "for i in " + randomWords() + "; do\n" + name + "=\"$" + name + "$i\"\n"
+            + randomBlock(depth - 1) + "done\n";
+      case 12 -> "for i in 0 1 2; do\nN=$((N + i))\n" + randomBlock(depth - 1) + "done\n";
+      case 13 -> usesEnvironmentInputs ? randomCountingLoop(depth) : randomSimpleCommand() + "\n";
+      case 14 -> randomFunction(depth);
+      case 15 -> "( " + randomBlock(depth - 1) + ") >> \"$T/out\"\n";
+      case 16 -> "{ " + randomBlock(depth - 1) + "} >> \"$T/out\"\n";
+      case 17 ->
+        "set -- " + randomWords() + "\nB=$#\nC=\"$*\"\nfor i in \"$@\"; do D=\"<$i>$D\"; done\n";
+      case 18 ->
+        usesEnvironmentInputs
+            ? randomUnsupportedStatement()
+            : randomPrintCommand() + " >> " + randomFilePath() + "\n";
+      case 19 ->
+        randomCondition(1) + " && " + randomSimpleCommand() + " || " + randomSimpleCommand() + "\n";
+      case 20 -> randomPipeline() + " | { cat; echo end; } >> \"$T/out\"\n";
+      default ->
+        bash
+            ? bashStatement()
+            : "! { " + randomCondition(1) + "; } || " + randomSimpleCommand() + "\n";
     };
   }
 
   /** Returns a statement that makes some variables or files unknown to the interpreter. */
-  private String unresolved() {
-    String name = name();
-    return switch (upTo(bash ? 6 : 4)) {
-      case 0 -> "while read -r x y; do\n" + name + "=\"$y.$x\"\ndone < " + file() + "\n";
-      case 1 -> pipeline() + " | while IFS= read -r l; do echo \"<$l>\"; done >> \"$T/out\"\n";
-      case 2 -> "for i in $(seq 0 " + upTo(4) + "); do " + name + "=\"$" + name + "$i\"; done\n";
-      case 3 -> name + "=$(printf '%03d-%s' " + upTo(50) + " " + word() + ")\n";
+  private String randomUnsupportedStatement() {
+    String name = randomVariableName();
+    return switch (randomIntBelow(bash ? 6 : 4)) {
+      case 0 -> "while read -r x y; do\n" + name + "=\"$y.$x\"\ndone < " + randomFilePath() + "\n";
+      case 1 ->
+        randomPipeline() + " | while IFS= read -r l; do echo \"<$l>\"; done >> \"$T/out\"\n";
+      case 2 ->
+        "for i in $(seq 0 " + randomIntBelow(4) + "); do " + name + "=\"$" + name + "$i\"; done\n";
+      case 3 -> name + "=$(printf '%03d-%s' " + randomIntBelow(50) + " " + randomWord() + ")\n";
       case 4 ->
-        "for i in {0.." + upTo(4) + "} x{a,b}y; do " + name + "=\"$" + name + ",$i\"; done\n";
-      default -> "printf -v " + name + " '%03d-%s' " + upTo(50) + " " + word() + "\n";
+        "for i in {0.." + randomIntBelow(4) + "} x{a,b}y; do " + name + "=\"$" + name
+            + ",$i\"; done\n";
+      default ->
+        "printf -v " + name + " '%03d-%s' " + randomIntBelow(50) + " " + randomWord() + "\n";
     };
   }
 
-  private String counted(int depth) {
+  private String randomCountingLoop(int depth) {
     String counter = "n" + ++loops;
-    return counter + "=0\nwhile [ $" + counter + " -lt " + (1 + upTo(4)) + " ]; do\n"
+    return counter + "=0\nwhile [ $" + counter + " -lt " + (1 + randomIntBelow(4)) + " ]; do\n"
         + counter + "=$((" + counter + "+1))\n"
-        + (upTo(3) == 0
+        + (randomIntBelow(3) == 0
             ? "[ $" + counter + " = 2 ] && " + pick(List.of("break", "continue")) + "\n"
             : "")
-        + block(depth - 1) + "done\n";
+        + randomBlock(depth - 1) + "done\n";
   }
 
-  private String function(int depth) {
+  private String randomFunction(int depth) {
     String function = "f" + ++loops;
     String own = strict ? "L" : "A";
-    return function + "() {\nlocal " + own + "=\"$1\"\n" + block(depth - 1)
-        + (upTo(2) == 0 ? "[ \"$" + own + "\" = " + single() + " ] && return 3\n" : "")
-        + "B=\"$" + own + ":$#\"\n}\n" + function + " " + words() + "\nN=$((N + $?))\n";
+    return function + "() {\nlocal " + own + "=\"$1\"\n" + randomBlock(depth - 1)
+        + (randomIntBelow(2) == 0
+            ? "[ \"$" + own + "\" = " + randomSingleQuotedText() + " ] && return 3\n"
+            : "")
+        + "B=\"$" + own + ":$#\"\n}\n" + function + " " + randomWords() + "\nN=$((N + $?))\n";
   }
 
   private String bashStatement() {
-    String name = name();
-    return switch (upTo(usesEnvironmentInputs ? 5 : 2)) {
-      case 0 -> name + "+=" + word() + "\n";
-      case 1 -> "[[ " + quoted() + " == " + pick(PATTERNS) + " ]] && " + simple() + "\n";
+    String name = randomVariableName();
+    return switch (randomIntBelow(usesEnvironmentInputs ? 5 : 2)) {
+      case 0 -> name + "+=" + randomWord() + "\n";
+      case 1 ->
+        "[[ " + randomDoubleQuotedText() + " == " + pick(PATTERNS) + " ]] && "
+            + randomSimpleCommand() + "\n";
       case 2 -> "[[ $A =~ -([0-9]+)$ ]] && " + name + "=${BASH_REMATCH[1]}\n";
-      case 3 -> "arr=($A " + single() + ")\n" + name + "=\"${arr[0]}:${arr[*]}\"\n";
+      case 3 -> "arr=($A " + randomSingleQuotedText() + ")\n" + name + "=\"${arr[0]}:${arr[*]}\"\n";
       default ->
-        "(( N += " + upTo(5) + " ))\nfor ((j = 0; j < 3; j++)); do " + name + "=$" + name
+        "(( N += " + randomIntBelow(5) + " ))\nfor ((j = 0; j < 3; j++)); do " + name + "=$" + name
             + "$j; done\n";
     };
   }
 
-  private String simple() {
-    return switch (upTo(4)) {
-      case 0 -> name() + "=" + word();
-      case 1 -> "export " + name() + "=" + quoted();
-      case 2 -> print() + " >> " + file();
-      default -> "N=$((" + sum(1) + "))";
+  private String randomSimpleCommand() {
+    return switch (randomIntBelow(4)) {
+      case 0 -> randomVariableName() + "=" + randomWord();
+      case 1 -> "export " + randomVariableName() + "=" + randomDoubleQuotedText();
+      case 2 -> randomPrintCommand() + " >> " + randomFilePath();
+      default -> "N=$((" + randomArithmetic(1) + "))";
     };
   }
 
-  private String edit() {
-    String file = file();
-    return switch (upTo(6)) {
-      case 0 -> "sed -i 's/@ID@/" + upTo(9) + "/g' " + file + "\n";
+  private String randomFileEdit() {
+    String file = randomFilePath();
+    return switch (randomIntBelow(6)) {
+      case 0 -> "sed -i 's/@ID@/" + randomIntBelow(9) + "/g' " + file + "\n";
       case 1 -> "sed -i -e \"s|^\\([a-z]*\\)-b|\\1+$N|\" -e 's/^k//' " + file + "\n";
       case 2 ->
         "sed -E 's/([a-z])-?([a-z])/\\2\\1/' " + file + " > \"$T/new\"; cp \"$T/new\" " + file
@@ -210,69 +227,69 @@ final class ScriptGenerator {
     };
   }
 
-  private String here() {
-    boolean quoted = upTo(3) == 0;
+  private String randomHereDocument() {
+    boolean quoted = randomIntBelow(3) == 0;
     String end = quoted ? "'END'" : "END";
-    return "cat " + (upTo(2) == 0 ? ">" : ">>") + " " + file()
+    return "cat " + (randomIntBelow(2) == 0 ? ">" : ">>") + " " + randomFilePath()
         + " <<"
         + end
         + "\n"
-        + inQuotes().replace(":=", ":-")
+        + randomQuotedContent().replace(":=", ":-")
         + "\n# $A\n\\$B " + (quoted ? "$(echo" : "$(echo x)") + "\nEND\n";
   }
 
-  private String print() {
-    return switch (upTo(3)) {
-      case 0 -> "echo " + quoted();
-      case 1 -> "echo " + words();
-      default -> "printf '%s=%s\\n' " + quoted() + " " + quoted();
+  private String randomPrintCommand() {
+    return switch (randomIntBelow(3)) {
+      case 0 -> "echo " + randomDoubleQuotedText();
+      case 1 -> "echo " + randomWords();
+      default -> "printf '%s=%s\\n' " + randomDoubleQuotedText() + " " + randomDoubleQuotedText();
     };
   }
 
-  private String words() {
+  private String randomWords() {
     StringBuilder words = new StringBuilder();
-    for (int i = 0; i <= upTo(3); i++) {
-      words.append(i == 0 ? "" : " ").append(word());
+    for (int i = 0; i <= randomIntBelow(3); i++) {
+      words.append(i == 0 ? "" : " ").append(randomWord());
     }
     return words.toString();
   }
 
-  private String word() {
-    return switch (upTo(8)) {
-      case 0 -> single();
-      case 1 -> "$" + name();
-      case 2 -> quoted();
-      case 3 -> "x" + expansion() + "y";
-      case 4 -> expansion();
+  private String randomWord() {
+    return switch (randomIntBelow(8)) {
+      case 0 -> randomSingleQuotedText();
+      case 1 -> "$" + randomVariableName();
+      case 2 -> randomDoubleQuotedText();
+      case 3 -> "x" + randomExpansion() + "y";
+      case 4 -> randomExpansion();
       case 5 -> "a\\ b\\\"c";
-      case 6 -> "plain" + upTo(3);
-      default -> "\"$(" + pipeline() + ")\"";
+      case 6 -> "plain" + randomIntBelow(3);
+      default -> "\"$(" + randomPipeline() + ")\"";
     };
   }
 
-  private String quoted() {
-    return "\"" + inQuotes() + "\"";
+  private String randomDoubleQuotedText() {
+    return "\"" + randomQuotedContent() + "\"";
   }
 
-  private String inQuotes() {
+  private String randomQuotedContent() {
     StringBuilder text = new StringBuilder();
-    for (int i = 0; i <= upTo(3); i++) {
+    for (int i = 0; i <= randomIntBelow(3); i++) {
       text.append(
-          switch (upTo(6)) {
-            case 0 -> "$" + name();
-            case 1, 2 -> expansion();
+          switch (randomIntBelow(6)) {
+            case 0 -> "$" + randomVariableName();
+            case 1, 2 -> randomExpansion();
             case 3 -> pick(List.of("lit", " ", "=", "a.b", "-", "'q'", "://"));
-            case 4 -> "$((" + sum(1) + "))";
-            default -> "$(" + pipeline() + ")";
+            case 4 -> "$((" + randomArithmetic(1) + "))";
+            default -> "$(" + randomPipeline() + ")";
           });
     }
     return text.toString();
   }
 
-  private String expansion() {
-    String name = name();
+  private String randomExpansion() {
+    String name = randomVariableName();
     String simple = pick(List.of("def", "$B", "${C:-in}", "'q r'", "a b"));
-    return switch (upTo(bash ? 11 : 9)) {
+    return switch (randomIntBelow(bash ? 11 : 9)) {
       case 0 -> "${" + name + ":-" + simple + "}";
       case 1 -> "${U-" + simple + "}";
       case 2 -> "${" + name + ":+" + simple + "}";
@@ -282,51 +299,54 @@ final class ScriptGenerator {
       case 6 -> "${" + name + "%" + pick(PATTERNS) + "}";
       case 7 -> "${" + name + ":=fallback}";
       case 8 -> "${" + name + "}";
-      case 9 -> "${" + name + ":" + upTo(4) + "}";
-      default -> "${" + name + ":" + upTo(3) + ":" + upTo(4) + "}";
+      case 9 -> "${" + name + ":" + randomIntBelow(4) + "}";
+      default -> "${" + name + ":" + randomIntBelow(3) + ":" + randomIntBelow(4) + "}";
     };
   }
 
-  private String sum(int depth) {
-    if (depth == 0 || upTo(3) == 0) {
+  private String randomArithmetic(int depth) {
+    if (depth == 0 || randomIntBelow(3) == 0) {
       return pick(List.of(pick(NUMBERS), "N", "$N", "(N)", "-" + pick(NUMBERS)));
     }
     String operator = pick(List.of("+", "-", "*", "/", "%"));
     // Use a nonzero constant divisor.
-    String right = "/%".contains(operator) ? pick(List.of("2", "3", "(1 + 1)")) : sum(depth - 1);
-    return upTo(4) == 0
-        ? "(" + sum(depth - 1) + " " + operator + " " + right + ")"
-        : sum(depth - 1) + " " + operator + " " + right;
+    String right =
+        "/%".contains(operator) ? pick(List.of("2", "3", "(1 + 1)")) : randomArithmetic(depth - 1);
+    return randomIntBelow(4) == 0
+        ? "(" + randomArithmetic(depth - 1) + " " + operator + " " + right + ")"
+        : randomArithmetic(depth - 1) + " " + operator + " " + right;
   }
 
-  private String condition(int depth) {
-    return switch (upTo(depth > 0 ? 10 : 7)) {
-      case 0 -> "[ " + quoted() + " = " + quoted() + " ]";
-      case 1 -> "[ -z " + quoted() + " ]";
-      case 2 -> "[ -n \"$" + name() + "\" ]";
+  private String randomCondition(int depth) {
+    return switch (randomIntBelow(depth > 0 ? 10 : 7)) {
+      case 0 -> "[ " + randomDoubleQuotedText() + " = " + randomDoubleQuotedText() + " ]";
+      case 1 -> "[ -z " + randomDoubleQuotedText() + " ]";
+      case 2 -> "[ -n \"$" + randomVariableName() + "\" ]";
       case 3 ->
-        "[ $((" + sum(1) + ")) -" + pick(List.of("eq", "ne", "lt", "le", "gt", "ge")) + " 3 ]";
-      case 4 -> "test \"$" + name() + "\" != " + single();
+        "[ $((" + randomArithmetic(1) + ")) -" + pick(List.of("eq", "ne", "lt", "le", "gt", "ge"))
+            + " 3 ]";
+      case 4 -> "test \"$" + randomVariableName() + "\" != " + randomSingleQuotedText();
       case 5 ->
-        "grep -q " + pick(List.of("node", "'^a'", "zzz", "'b-c$'", "-x a-b-c")) + " " + file();
-      case 6 -> "[ -f " + file() + " ]";
-      case 7 -> "{ ! { " + condition(depth - 1) + "; }; }";
-      case 8 -> condition(depth - 1) + " && " + condition(depth - 1);
-      default -> "{ " + condition(depth - 1) + " || " + condition(depth - 1) + "; }";
+        "grep -q " + pick(List.of("node", "'^a'", "zzz", "'b-c$'", "-x a-b-c")) + " "
+            + randomFilePath();
+      case 6 -> "[ -f " + randomFilePath() + " ]";
+      case 7 -> "{ ! { " + randomCondition(depth - 1) + "; }; }";
+      case 8 -> randomCondition(depth - 1) + " && " + randomCondition(depth - 1);
+      default -> "{ " + randomCondition(depth - 1) + " || " + randomCondition(depth - 1) + "; }";
     };
   }
 
-  private String pipeline() {
+  private String randomPipeline() {
     // The interpreter assumes that an unknown part has no newlines, so avoid multi-line sources.
-    String source = switch (upTo(usesEnvironmentInputs ? 3 : 5)) {
-      case 0 -> "echo \"$" + name() + "\"";
-      case 1 -> "echo $" + name();
-      case 3 -> "printf '%s\\n' " + single() + " " + single();
-      case 4 -> "cat " + file();
-      default -> "printf '%s ' a-b " + upTo(4);
+    String source = switch (randomIntBelow(usesEnvironmentInputs ? 3 : 5)) {
+      case 0 -> "echo \"$" + randomVariableName() + "\"";
+      case 1 -> "echo $" + randomVariableName();
+      case 3 -> "printf '%s\\n' " + randomSingleQuotedText() + " " + randomSingleQuotedText();
+      case 4 -> "cat " + randomFilePath();
+      default -> "printf '%s ' a-b " + randomIntBelow(4);
     };
     StringBuilder pipeline = new StringBuilder(source);
-    for (int i = 0; i < upTo(3); i++) {
+    for (int i = 0; i < randomIntBelow(3); i++) {
       pipeline
           .append(" | ")
           .append(pick(List.of(

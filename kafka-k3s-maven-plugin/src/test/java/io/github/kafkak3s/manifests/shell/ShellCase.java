@@ -72,8 +72,8 @@ final class ShellCase {
 
   ScriptRun run() {
     ScriptInput input = new ScriptInput(
-        name(""),
-        name(".kafka-headless.kafka.svc.cluster.local"),
+        podNameWithSuffix(""),
+        podNameWithSuffix(".kafka-headless.kafka.svc.cluster.local"),
         environment,
         maybe::contains,
         files,
@@ -85,7 +85,7 @@ final class ShellCase {
   }
 
   /** Returns the pod name plus a suffix. A question mark in the name becomes an unknown part. */
-  private ShellText name(String suffix) {
+  private ShellText podNameWithSuffix(String suffix) {
     int mark = pod.indexOf('?');
     return mark < 0
         ? ShellText.of(pod + suffix)
@@ -95,7 +95,7 @@ final class ShellCase {
   }
 
   /** Formats a result as in the {@code .expected} files of the corpus. */
-  static String shown(ScriptRun run) {
+  static String formatResult(ScriptRun run) {
     StringBuilder out = new StringBuilder();
     out.append(run.end()).append('\n');
     environment(run.environment(), out);

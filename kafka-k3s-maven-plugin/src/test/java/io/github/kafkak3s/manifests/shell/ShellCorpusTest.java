@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a corpus of realistic start scripts and compares the results with golden files. */
 class ShellCorpusTest {
-  private static final Path CORPUS = CaseFiles.group("shell");
+  private static final Path CORPUS = CaseFiles.groupDirectory("shell");
 
   static List<String> scripts() throws IOException {
     try (Stream<Path> files = Files.list(CORPUS)) {
@@ -33,7 +33,7 @@ class ShellCorpusTest {
   void resultMatchesGoldenFile(String script) throws IOException {
     Golden.check(
         CORPUS.resolve(script.replace(".sh", ".expected")),
-        ShellCase.shown(new ShellCase(Files.readString(CORPUS.resolve(script))).run()));
+        ShellCase.formatResult(new ShellCase(Files.readString(CORPUS.resolve(script))).run()));
   }
 
   @Test

@@ -49,7 +49,7 @@ class ChangedFilesTest {
   /** Checks the message for each way in which the Git comparison can fail. */
   @Test
   void reportsWhyComparisonFailed(@TempDir Path directory) throws Exception {
-    Path clone = repository(directory.resolve("clone"));
+    Path clone = createRepository(directory.resolve("clone"));
     Path missing = directory.resolve("missing");
     Files.createDirectory(missing);
     String fetch = "Run before Maven: git fetch origin";
@@ -84,7 +84,7 @@ class ChangedFilesTest {
   /** Git before 2.30 does not support {@code git diff --merge-base}. */
   @Test
   void worksWithOldGitVersions(@TempDir Path directory) throws Exception {
-    Path clone = repository(directory.resolve("clone"));
+    Path clone = createRepository(directory.resolve("clone"));
     Path old = Files.writeString(directory.resolve("git"), """
         case " $* " in *" --merge-base "*|*" --end-of-options "*) exit 129;; esac
         exec git "$@"
@@ -95,7 +95,7 @@ class ChangedFilesTest {
         ChangedFiles.of(new Git(List.of("sh", old.toString()), clone), "HEAD", ""));
   }
 
-  private static Path repository(Path directory) throws Exception {
+  private static Path createRepository(Path directory) throws Exception {
     Files.createDirectory(directory);
     Files.writeString(directory.resolve("a.yaml"), "a: 1\n");
     Process script = new ProcessBuilder("sh", "-ec", """

@@ -58,7 +58,7 @@ class SourceInventoryTest {
   Stream<DynamicTest> everyObjectAndValueIsCarriedOverOrListed() throws IOException {
     List<Path> cases = new ArrayList<>(CaseFiles.cases("lint/foreign"));
     cases.addAll(CaseFiles.cases("import"));
-    cases.add(CaseFiles.group("lint/seed").resolve("manifests"));
+    cases.add(CaseFiles.groupDirectory("lint/seed").resolve("manifests"));
     return cases.stream()
         .map(each -> dynamicTest(
             each.getFileName().toString(),
@@ -68,7 +68,7 @@ class SourceInventoryTest {
   private void check(ManifestSet set) {
     Map<String, String> files = new LinkedHashMap<>();
     for (K8sObject object : set.objects()) {
-      files.put(file(set, object), JsonWriter.write(YamlTrees.inOrder(object.node())));
+      files.put(file(set, object), JsonWriter.write(YamlTrees.toOrderedTree(object.node())));
     }
     List<ForeignCluster> clusters = read(files);
     assertFalse(clusters.isEmpty());
@@ -79,7 +79,7 @@ class SourceInventoryTest {
           dropped.add(object.displayName());
         }
         if (isReplaced(object, cluster)) {
-          for (Mutation mutation : mutations("", YamlTrees.inOrder(object.node()))) {
+          for (Mutation mutation : mutations("", YamlTrees.toOrderedTree(object.node()))) {
             if (WIRING.matcher(mutation.path()).matches()
                 || isListed(mutation.path(), object, cluster)) {
               continue;
@@ -101,7 +101,7 @@ class SourceInventoryTest {
   }
 
   private List<ForeignCluster> read(Map<String, String> files) {
-    return SourceTree.clusters(List.of(Manifests.parse("", files, new Findings())), catalogues);
+    return SourceTree.findClusters(List.of(Manifests.parse("", files, new Findings())), catalogues);
   }
 
   private static boolean isReplaced(K8sObject object, ForeignCluster cluster) {
@@ -158,7 +158,9 @@ class SourceInventoryTest {
     } else if (tree instanceof List<?> list) {
       for (int i = 0; i < list.size(); i++) {
         Object name = Stream.of(
-                YamlTrees.at(list.get(i), "name"), YamlTrees.at(list.get(i), "metadata", "name"), i)
+                YamlTrees.valueAt(list.get(i), "name"),
+                YamlTrees.valueAt(list.get(i), "metadata", "name"),
+                i)
             .filter(each -> each != null)
             .findFirst()
             .orElseThrow();

@@ -38,7 +38,8 @@ class LostDiskConsequences {
       value = {},
       from = "4.1")
   void replacesLostDisk(String release) throws Exception {
-    try (EmittedCluster cluster = EmittedCluster.growing(release, yaml(release), yaml(release))) {
+    try (EmittedCluster cluster =
+        EmittedCluster.forScaleUp(release, yaml(release), yaml(release))) {
       replace(cluster, release, "", cluster.plainClient(9092));
     }
   }
@@ -48,7 +49,7 @@ class LostDiskConsequences {
       from = "4.1")
   void replacesLostDiskWithTls(String release) throws Exception {
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, yaml(release) + SECURED, yaml(release) + SECURED)) {
+        EmittedCluster.forScaleUp(release, yaml(release) + SECURED, yaml(release) + SECURED)) {
       replace(cluster, release, SECURED, cluster.client("orders-user-ops"));
     }
   }
@@ -61,7 +62,7 @@ class LostDiskConsequences {
       throws Exception {
     cluster.boot();
     cluster.provision();
-    LabClient client = cluster.as(options);
+    LabClient client = cluster.connectAs(options);
     client.createTopic("old");
     assertEquals(RECORDS, client.produce("old", RECORDS));
     final LiveTraffic traffic = cluster.write("live", options);
@@ -70,7 +71,7 @@ class LostDiskConsequences {
     long begin = System.nanoTime();
     assertEquals(
         "kubectl -n shop delete pvc data-orders-1 --wait=false\nkubectl -n shop delete pod orders-1\n",
-        page.block("delete pvc"));
+        page.findBlock("delete pvc"));
     loseDisk(cluster, page, kubectl);
     traffic.awaitWrites();
     System.out.printf(
@@ -78,12 +79,12 @@ class LostDiskConsequences {
         release,
         more.isEmpty() ? "plain" : "TLS",
         (System.nanoTime() - begin) / 1_000_000_000,
-        traffic.nextPause());
+        traffic.takeLongestGapMillis());
 
     // Convert to a dynamic quorum, which identifies voters by directory ID.
     kubectl.run(cluster
         .runbook("docs/kafka-upgrades.md", POD)
-        .block("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));
+        .findBlock("upgrade --metadata", "--metadata 4.3", "--feature kraft.version=1"));
     loseDisk(cluster, page, kubectl);
     assertFalse(client.awaitQuorum(3, 3).observers().contains(1));
     traffic.awaitWrites();
@@ -99,7 +100,7 @@ class LostDiskConsequences {
   }
 
   private static void awaitInSync(LabKubectl kubectl, Runbook page) throws Exception {
-    String lacking = page.block("--under-replicated-partitions");
+    String lacking = page.findBlock("--under-replicated-partitions");
     for (int i = 0; i < 60 && kubectl.run(lacking).contains("Partition: "); i++) {
       Thread.sleep(1_000);
     }

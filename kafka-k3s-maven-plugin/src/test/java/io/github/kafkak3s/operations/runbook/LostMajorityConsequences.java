@@ -30,9 +30,9 @@ class LostMajorityConsequences {
   private static final List<String> LOST = List.of("kafka-1", "kafka-2");
   private static final Pattern DIRECTORY = Pattern.compile("directoryId=([^)]+)\\)");
 
-  private static LabClient fill(EmittedCluster cluster) throws Exception {
+  private static LabClient startAndProduceRecords(EmittedCluster cluster) throws Exception {
     cluster.boot();
-    LabClient client = cluster.as(cluster.plainClient(9092));
+    LabClient client = cluster.connectAs(cluster.plainClient(9092));
     client.createTopic("old");
     assertEquals(RECORDS, client.produce("old", RECORDS));
     return client;
@@ -63,7 +63,7 @@ class LostMajorityConsequences {
     }
     String forming = GrowthConsequences.yaml(release, 3).replace("false", "true");
     try (EmittedCluster cluster = EmittedCluster.of(release, forming)) {
-      LabClient client = fill(cluster);
+      LabClient client = startAndProduceRecords(cluster);
       loseDisks(cluster);
       for (String pod : LOST) {
         cluster.change(GrowthConsequences.yaml(release, 3) + "  reformat: [" + pod + "]\n");
@@ -84,8 +84,8 @@ class LostMajorityConsequences {
   void dynamicQuorumNeedsDirectoryIdOfLostDisk(String release) throws Exception {
     String three = GrowthConsequences.yaml(release, 3);
     try (EmittedCluster cluster =
-        EmittedCluster.growing(release, GrowthConsequences.yaml(release, 1), three)) {
-      final LabClient client = fill(cluster);
+        EmittedCluster.forScaleUp(release, GrowthConsequences.yaml(release, 1), three)) {
+      final LabClient client = startAndProduceRecords(cluster);
       cluster.change(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(LOST);
@@ -93,7 +93,7 @@ class LostMajorityConsequences {
       client.awaitQuorum(3, 3);
 
       loseDisks(cluster);
-      InitContainer init = cluster.init("kafka-1");
+      InitContainer init = cluster.startInitContainer("kafka-1");
       init.awaitLastLine("waits until the others have a leader");
       Files.createFile(cluster.node("kafka-1").disk().resolve("may-format"));
       assertEquals(0, init.await().exit());
@@ -104,10 +104,10 @@ class LostMajorityConsequences {
       Runbook page = Runbook.of("docs/replace-a-disk.md");
       LabKubectl kubectl = cluster.kubectl();
       Path log = Files.writeString(cluster.volume("kafka-1").resolveSibling("log"), first.log());
-      Matcher lost = DIRECTORY.matcher(kubectl.run(
-          page.block("sent a voter key", "kubectl -n kafka logs kafka-1 -c kafka", "cat " + log)));
+      Matcher lost = DIRECTORY.matcher(kubectl.run(page.findBlock(
+          "sent a voter key", "kubectl -n kafka logs kafka-1 -c kafka", "cat " + log)));
       assertTrue(lost.find());
-      kubectl.run(page.block(
+      kubectl.run(page.findBlock(
           "sed -i",
           "DIRECTORY_ID",
           lost.group(1),

@@ -20,11 +20,12 @@ public class ReplicaCheckConsequences {
   @Reproduces({})
   void listsOnlyPartitionsThatWouldBeLost(String release) throws Exception {
     LabKubectl.assumeTools(release);
-    String check = Runbook.of("docs/replace-a-disk.md").block(SAFE);
+    String check = Runbook.of("docs/replace-a-disk.md").findBlock(SAFE);
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
-      BareNode affected = nodes.node(2, nodes.broker(2, 0)).format().startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      nodes.createNode(0, nodes.combinedNodeConfig(0, 0)).format().startAndAwaitClientPort();
+      BareNode affected =
+          nodes.createNode(2, nodes.brokerConfig(2, 0)).format().startAndAwaitClientPort();
+      LabClient client = nodes.startClient(0);
       client.awaitQuorum(1, 2);
       LabKubectl kubectl = new LabKubectl(nodes.machine());
 

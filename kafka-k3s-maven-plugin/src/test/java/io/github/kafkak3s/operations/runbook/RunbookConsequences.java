@@ -31,17 +31,17 @@ public class RunbookConsequences {
   /**
    * Creates three nodes like those in the smallest bundle, with longer timeouts for busy machines.
    */
-  private static List<BareNode> three(BareNodes nodes) throws Exception {
+  private static List<BareNode> createThreeNodes(BareNodes nodes) throws Exception {
     List<BareNode> three = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
-      three.add(nodes.node(id, options(nodes, id)));
+      three.add(nodes.createNode(id, options(nodes, id)));
     }
     return three;
   }
 
   private static BareOptions options(BareNodes nodes, int id) {
     return nodes
-        .combined(id, 0, 1, 2)
+        .combinedNodeConfig(id, 0, 1, 2)
         .with("controller.quorum.election.timeout.ms", "5000")
         .with("controller.quorum.fetch.timeout.ms", "10000")
         .with("broker.session.timeout.ms", "18000")
@@ -50,7 +50,7 @@ public class RunbookConsequences {
         .with("min.insync.replicas", "2");
   }
 
-  private static void serve(List<BareNode> nodes) throws Exception {
+  private static void startAndAwaitClientPorts(List<BareNode> nodes) throws Exception {
     for (BareNode node : nodes) {
       node.start();
     }
@@ -69,7 +69,7 @@ public class RunbookConsequences {
   }
 
   private static void awaitFullIsr(LabKubectl kubectl) throws Exception {
-    String lacking = Runbook.of(DISK).block("--under-replicated-partitions");
+    String lacking = Runbook.of(DISK).findBlock("--under-replicated-partitions");
     for (int i = 0; i < 30; i++) {
       if (!kubectl.run(lacking).contains("Partition: ")) {
         return;
@@ -83,16 +83,16 @@ public class RunbookConsequences {
   void survivesUpgradeThenDiskLossThenRestart(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(previousRelease(release))) {
-      List<BareNode> three = three(nodes);
+      List<BareNode> three = createThreeNodes(nodes);
       for (BareNode node : three) {
         node.format();
       }
-      serve(three);
+      startAndAwaitClientPorts(three);
       LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
       write(client, "orders", 100);
 
-      BareMachine newer = nodes.machine().with(release);
+      BareMachine newer = nodes.machine().withRelease(release);
       for (int id = 2; id >= 0; id--) {
         three.get(id).stop();
         write(client, "without-" + id, 10);
@@ -102,15 +102,16 @@ public class RunbookConsequences {
       LabKubectl kubectl = new LabKubectl(newer);
       awaitFullIsr(kubectl);
       Runbook upgrades = Runbook.of(UPGRADES);
-      String said =
-          kubectl.run(upgrades.block("upgrade --metadata", " 4.3", " " + minorVersion(release)));
+      String said = kubectl.run(
+          upgrades.findBlock("upgrade --metadata", " 4.3", " " + minorVersion(release)));
       assertTrue(said.contains("metadata.version was upgraded"), said);
-      assertEquals("0", level(kubectl, "kraft.version"));
-      assertTrue(level(kubectl, "metadata.version").startsWith(minorVersion(release)));
+      assertEquals("0", finalizedFeatureLevel(kubectl, "kraft.version"));
+      assertTrue(
+          finalizedFeatureLevel(kubectl, "metadata.version").startsWith(minorVersion(release)));
 
       three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
       client.awaitQuorum(3, 3);
-      assertFalse(quorum(kubectl).contains("Observer"));
+      assertFalse(describeQuorum(kubectl).contains("Observer"));
       awaitFullIsr(kubectl);
 
       three.get(0).stop();
@@ -126,31 +127,31 @@ public class RunbookConsequences {
   void dynamicQuorumNeedsVoterReaddedAfterDiskLoss(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> three = three(nodes);
+      List<BareNode> three = createThreeNodes(nodes);
       for (BareNode node : three) {
         node.format("--release-version", minorVersion(previousRelease(release)));
       }
-      serve(three);
+      startAndAwaitClientPorts(three);
       LabClient client = clientWithLongTimeouts(nodes);
       client.awaitQuorum(3, 3);
       write(client, "orders", 100);
       LabKubectl kubectl = new LabKubectl(nodes.machine());
       Runbook upgrades = Runbook.of(UPGRADES);
-      kubectl.run(upgrades.block(
+      kubectl.run(upgrades.findBlock(
           "upgrade --metadata", "--metadata 4.3", "--release-version " + minorVersion(release)));
-      assertEquals("1", level(kubectl, "kraft.version"));
+      assertEquals("1", finalizedFeatureLevel(kubectl, "kraft.version"));
 
       three.get(2).kill().loseDisk().format().startAndAwaitClientPort();
       awaitFullIsr(kubectl);
-      String twice = quorum(kubectl);
+      String twice = describeQuorum(kubectl);
       assertTrue(twice.contains("Observer"), twice);
       Matcher lost = LOST.matcher(twice);
       assertTrue(lost.find(), twice);
       kubectl.mount(
           "kafka-2", options(nodes, 2).with("listeners", "PLAINTEXT://:9092,CONTROLLER://:9093"));
       Runbook disk = Runbook.of(DISK);
-      repeat(kubectl, disk.block("remove-controller", "DIRECTORY_ID", lost.group(1)));
-      String said = repeat(kubectl, disk.block("add-controller"));
+      runWithRetries(kubectl, disk.findBlock("remove-controller", "DIRECTORY_ID", lost.group(1)));
+      String said = runWithRetries(kubectl, disk.findBlock("add-controller"));
       assertTrue(said.contains("CONTROLLER://kafka-2.kafka.kafka.svc.cluster.local:9093"), said);
       assertEquals(Set.of(0, 1, 2), client.awaitQuorum(3, 3).voters());
 
@@ -161,7 +162,7 @@ public class RunbookConsequences {
   }
 
   /** Retries a command while the controllers elect a leader, as the runbook instructs. */
-  static String repeat(LabKubectl kubectl, String command) throws Exception {
+  static String runWithRetries(LabKubectl kubectl, String command) throws Exception {
     BareNode.ProcessResult ended = kubectl.tryRun(command);
     for (int i = 0; i < 10 && ended.output().contains("NotLeaderOrFollowerException"); i++) {
       Thread.sleep(2_000);
@@ -172,9 +173,9 @@ public class RunbookConsequences {
   }
 
   private static LabClient clientWithLongTimeouts(BareNodes nodes) throws Exception {
-    LabClient client = nodes.client(0, 1, 2);
+    LabClient client = nodes.startClient(0, 1, 2);
     client.setTimeoutSeconds(150);
-    client.with(
+    client.setConfigs(
         "default.api.timeout.ms=120000",
         "request.timeout.ms=20000",
         "delivery.timeout.ms=120000",
@@ -188,12 +189,12 @@ public class RunbookConsequences {
     assertEquals(records, client.produce(topic, records));
   }
 
-  private static String quorum(LabKubectl kubectl) throws Exception {
-    return kubectl.run(Runbook.of(DISK).block("describe --replication"));
+  private static String describeQuorum(LabKubectl kubectl) throws Exception {
+    return kubectl.run(Runbook.of(DISK).findBlock("describe --replication"));
   }
 
-  private static String level(LabKubectl kubectl, String feature) throws Exception {
-    String all = kubectl.run(Runbook.of(UPGRADES).block("9092 describe\n"));
+  private static String finalizedFeatureLevel(LabKubectl kubectl, String feature) throws Exception {
+    String all = kubectl.run(Runbook.of(UPGRADES).findBlock("9092 describe\n"));
     Matcher level = Pattern.compile(
             "Feature: " + Pattern.quote(feature) + "\\s.*FinalizedVersionLevel: (\\S+)")
         .matcher(all);
@@ -205,16 +206,17 @@ public class RunbookConsequences {
   void documentedCommandChangesMinIsrImmediately(String release) throws Exception {
     LabKubectl.assumeTools(release);
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, nodes.combined(0, 0).with("min.insync.replicas", "1"));
+      BareNode node =
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0).with("min.insync.replicas", "1"));
       node.format().startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       node.stop()
           .configure(node.options().with("min.insync.replicas", "2"))
           .startAndAwaitClientPort();
       assertEquals("1", client.topicOptions("orders").get("min.insync.replicas").value());
       String command = Runbook.of("docs/rules/KK9510-min-isr-change-ignored.md")
-          .block("kafka-configs.sh", "mvn kafka-k3s:generate -Dkafka-k3s.accept=KK9510\n", "");
+          .findBlock("kafka-configs.sh", "mvn kafka-k3s:generate -Dkafka-k3s.accept=KK9510\n", "");
       new LabKubectl(nodes.machine()).run(command);
       assertEquals("2", client.topicOptions("orders").get("min.insync.replicas").value());
     }
@@ -223,9 +225,10 @@ public class RunbookConsequences {
   @Reproduces({"KK9505", "KK9508"})
   void oldTopicKeepsItsOnlyReplicaAndGoesOfflineWithItsBroker(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
-      BareNode second = nodes.node(1, nodes.broker(1, 0)).format().startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      nodes.createNode(0, nodes.combinedNodeConfig(0, 0)).format().startAndAwaitClientPort();
+      BareNode second =
+          nodes.createNode(1, nodes.brokerConfig(1, 0)).format().startAndAwaitClientPort();
+      LabClient client = nodes.startClient(0);
       client.awaitQuorum(1, 2);
       client.createTopic("orders", 2, 1);
       assertEquals(100, client.produce("orders", 100));

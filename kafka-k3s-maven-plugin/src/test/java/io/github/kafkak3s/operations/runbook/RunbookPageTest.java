@@ -28,7 +28,7 @@ class RunbookPageTest {
 
   private static ManifestModel cluster(String bundle) throws IOException {
     List<CommittedManifests> clusters =
-        CommittedManifests.find(GoldenBundles.deploy(bundle), "deploy", new Findings());
+        CommittedManifests.find(GoldenBundles.compileToDirectory(bundle), "deploy", new Findings());
     return clusters.get(0).bundle();
   }
 
@@ -135,8 +135,8 @@ class RunbookPageTest {
   void replacesExampleNamesInCommandsOfAllRulePages() throws IOException {
     ManifestModel cluster = cluster("cert-manager");
     for (RuleTable.Row row : RuleTable.rows()) {
-      String page =
-          RunbookPage.withCommandsFor(RuleTable.page(row.rule()), cluster, Optional.empty());
+      String page = RunbookPage.withCommandsFor(
+          RuleTable.readPageBody(row.rule()), cluster, Optional.empty());
       assertFalse(page.contains("kubectl -n kafka "), page);
       page.lines()
           .filter(line -> line.contains("kubectl -n "))
@@ -161,7 +161,7 @@ class RunbookPageTest {
 
   private static String rulePage(String id) throws IOException {
     return RunbookPage.withCommandsFor(
-        RuleTable.page(RuleTable.rule(id)), cluster("cert-manager"), Optional.empty());
+        RuleTable.readPageBody(RuleTable.rule(id)), cluster("cert-manager"), Optional.empty());
   }
 
   @Test

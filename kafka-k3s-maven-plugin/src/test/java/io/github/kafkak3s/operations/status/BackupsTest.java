@@ -69,7 +69,7 @@ class BackupsTest {
   }
 
   private static String status(String state) throws Exception {
-    CommittedManifests committed = StatesTest.committed("with-backup");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("with-backup");
     List<String> lines = new ArrayList<>();
     Status status = Status.of(committed, new StateCase(committed, YamlNodes.of(state)), lines::add);
     for (Problem problem : status.problems()) {

@@ -30,7 +30,7 @@ class CoreDnsPodsTest {
            "status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}]}
         """);
     return CoreDnsPods.of(new QueryResult(HEADER + String.join("", pods), ""))
-        .problem(new KubernetesNodes(nodes), KafkaState.none(), word -> word)
+        .diagnoseDns(new KubernetesNodes(nodes), KafkaState.none(), word -> word)
         .map(problem -> problem.what().replaceFirst(": .*", ""));
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests finding the cause of a failure in shortened Kafka 4.3.1 logs. */
 class FailureLogTest {
   private static void assertReason(String reason, String log) {
-    assertEquals(Optional.of(reason), new FailureLog(log).reason());
+    assertEquals(Optional.of(reason), new FailureLog(log).findFailureReason());
   }
 
   @Test
@@ -87,7 +87,7 @@ class FailureLogTest {
   @Test
   void returnsEmptyWhenLogIsUnavailable() {
     String none = "unable to retrieve container logs for containerd://7969";
-    assertEquals(Optional.empty(), new FailureLog(none).reason());
+    assertEquals(Optional.empty(), new FailureLog(none).findFailureReason());
     assertEquals(Optional.empty(), new FailureLog(none).lastLine());
   }
 
@@ -97,8 +97,8 @@ class FailureLogTest {
     String rejected = "[2026-12-21 17:21:55,751] INFO [BrokerLifecycleManager id=2] Unable to"
         + " register broker 2 because the controller returned error"
         + " DUPLICATE_BROKER_REGISTRATION (org.apache.kafka.server.BrokerLifecycleManager)\n";
-    assertEquals(Optional.empty(), new FailureLog(rejected.repeat(5)).conflict());
-    assertTrue(new FailureLog(rejected.repeat(10)).conflict().isPresent());
+    assertEquals(Optional.empty(), new FailureLog(rejected.repeat(5)).findIdConflict());
+    assertTrue(new FailureLog(rejected.repeat(10)).findIdConflict().isPresent());
   }
 
   /** Uses the real error messages of the JVM that runs this test. */
@@ -121,7 +121,7 @@ class FailureLogTest {
         .redirectErrorStream(true)
         .start();
     String log = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    String reason = new FailureLog(log).reason().orElseThrow();
+    String reason = new FailureLog(log).findFailureReason().orElseThrow();
     String name = option.replaceFirst("^-X(X:\\+?)?", "").replaceFirst("[=:].*", "");
     assertTrue(reason.contains(name), log + reason);
     String help = KnownError.match("kafka", reason, word -> word).orElseThrow().help();
@@ -136,6 +136,6 @@ class FailureLogTest {
       """);
     assertEquals(
         "Error while reading checkpoint file /data/t-0/leader-epoch-checkpoint",
-        log.reason().orElseThrow());
+        log.findFailureReason().orElseThrow());
   }
 }

@@ -9,10 +9,10 @@ class GitOpsTest {
   @Test
   void supportsApplicationInAnotherNamespace() {
     GitOps usual = GitOps.ofApplication("kafka");
-    assertEquals("kubectl -n argocd describe application kafka", usual.describe());
-    assertEquals("argocd app sync kafka", usual.sync());
+    assertEquals("kubectl -n argocd describe application kafka", usual.describeCommand());
+    assertEquals("argocd app sync kafka", usual.syncCommand());
     GitOps other = GitOps.ofApplication("team-a_kafka-prod");
-    assertEquals("kubectl -n team-a describe application kafka-prod", other.describe());
-    assertEquals("argocd app sync team-a/kafka-prod", other.sync());
+    assertEquals("kubectl -n team-a describe application kafka-prod", other.describeCommand());
+    assertEquals("argocd app sync team-a/kafka-prod", other.syncCommand());
   }
 }

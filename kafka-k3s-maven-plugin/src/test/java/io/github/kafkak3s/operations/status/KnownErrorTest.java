@@ -23,7 +23,7 @@ class KnownErrorTest {
   void suggestsSecretsGoalForMissingSecret() {
     assertEquals(
         "run mvn kafka-k3s:secrets, which makes it and prints how to apply it",
-        ClusterUnreachableException.of(QueryResult.none(
+        ClusterUnreachableException.of(QueryResult.failure(
                 "Error from server (NotFound): secrets \"kafka-user-shop\" not found"))
             .help());
   }
@@ -58,7 +58,7 @@ class KnownErrorTest {
         code.append(Files.readString(source));
       }
     }
-    Set<String> names = KnownError.table("causes.yaml").byName().keySet();
+    Set<String> names = KnownError.loadTable("causes.yaml").byName().keySet();
     for (String name : names) {
       assertTrue(code.indexOf('"' + name + '"') >= 0, name);
       assertFalse(Causes.of(word -> word, name, 1, 2, 3, 4, 5).what().isEmpty(), name);

@@ -48,19 +48,21 @@ class KubectlTest {
 
   private Kubectl kubectl(String state, CommittedManifests committed) throws IOException {
     StateCase saved = new StateCase(committed, YamlNodes.of(state));
-    Files.writeString(directory.resolve("objects.json"), saved.objects().text());
+    Files.writeString(
+        directory.resolve("objects.json"), saved.namespaceObjects().text());
     Files.writeString(directory.resolve("cluster.json"), saved.clusterObjects().text());
     Files.writeString(
         directory.resolve("certificates.json"), saved.certificates().text());
-    Files.writeString(directory.resolve("kube-dns.txt"), saved.dns().text());
+    Files.writeString(directory.resolve("kube-dns.txt"), saved.coreDnsPods().text());
     ToolPod pod = ToolPod.of(committed.bundle().nodes().get(0)).orElseThrow();
-    Files.writeString(directory.resolve("quorum.txt"), saved.kafka(pod).text());
+    Files.writeString(
+        directory.resolve("quorum.txt"), saved.queryKafkaState(pod).text());
     Files.writeString(
         directory.resolve("log.txt"), saved.log("kafka-1", "kafka", false).text());
-    return script(KUBECTL, committed);
+    return createFakeKubectl(KUBECTL, committed);
   }
 
-  private Kubectl script(String text, CommittedManifests committed) throws IOException {
+  private Kubectl createFakeKubectl(String text, CommittedManifests committed) throws IOException {
     Path program = Files.writeString(directory.resolve("kubectl"), text);
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     return new Kubectl(program.toString(), "", committed.namespace());
@@ -68,7 +70,7 @@ class KubectlTest {
 
   @Test
   void liveAndSavedAnswersGiveTheSameResult() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     List<String> liveLines = new ArrayList<>();
     List<String> savedLines = new ArrayList<>();
     Status live = Status.of(committed, kubectl("state: well", committed), liveLines::add);
@@ -82,7 +84,7 @@ class KubectlTest {
 
   @Test
   void changesNothingAndReadsNoSecrets() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     String crash = "{state: crash, at: [kafka-1], log: 'java.io.IOException: No space left on"
         + " device', kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}},"
         + " lastState: {terminated: {exitCode: 1}}}}";
@@ -101,7 +103,7 @@ class KubectlTest {
    */
   @Test
   void execsInOnlyOneBroker() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Status.of(committed, kubectl("state: healthy", committed), line -> {});
     List<String> pods = Files.readAllLines(directory.resolve("calls")).stream()
         .filter(call -> call.contains(" exec "))
@@ -114,9 +116,9 @@ class KubectlTest {
   /** A pod may restart while it is being queried. */
   @Test
   void fallsBackToNextBrokerWhenExecFails() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     kubectl("state: well", committed);
-    Kubectl kubectl = script(
+    Kubectl kubectl = createFakeKubectl(
         KUBECTL.replace(
             "case",
             "case \" $* \" in *\" exec -i kafka-0 \"*) echo 'container not found' >&2; exit 1 ;; esac\ncase"),
@@ -129,7 +131,7 @@ class KubectlTest {
   /** The client properties are passed on stdin, so that no file remains in the pod. */
   @Test
   void toolsUseBrokerCertificate() throws Exception {
-    CommittedManifests committed = StatesTest.committed("secured");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("secured");
     assertEquals(
         List.of(),
         Status.of(committed, kubectl("state: well", committed), line -> {}).problems());
@@ -143,7 +145,7 @@ class KubectlTest {
    */
   @Test
   void toolsAllowOnlyBrokerCertificatePath() throws Exception {
-    CommittedManifests committed = StatesTest.committed("own-certificate");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("own-certificate");
     Status.of(committed, kubectl("state: well", committed), line -> {});
     String options = Files.readString(directory.resolve("stdin"));
     assertTrue(options.contains(".allowed.paths=/etc/kafka-k3s-tls\n"), options);
@@ -166,9 +168,10 @@ class KubectlTest {
           Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "kafka" | ask for the role view
           """)
   void suggestsFixForKubectlError(String error, String help) throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Files.writeString(directory.resolve("error"), error + "\n");
-    Kubectl kubectl = script("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
+    Kubectl kubectl =
+        createFakeKubectl("#!/bin/sh\ncat \"$(dirname \"$0\")/error\" >&2; exit 1\n", committed);
     ClusterUnreachableException none = assertThrows(
         ClusterUnreachableException.class, () -> Status.of(committed, kubectl, line -> {}));
     assertEquals("The cluster cannot be queried: " + error, none.getMessage());
@@ -178,10 +181,10 @@ class KubectlTest {
   /** Once a query has used up the timeout, no further query starts. */
   @Test
   void allQueriesShareOneTimeLimit() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     kubectl("state: well", committed);
-    Kubectl kubectl = script(KUBECTL.replace("cat log.txt", "sleep 999"), committed)
-        .limitedTo(Duration.ofSeconds(1));
+    Kubectl kubectl = createFakeKubectl(KUBECTL.replace("cat log.txt", "sleep 999"), committed)
+        .withSharedTimeout(Duration.ofSeconds(1));
     assertTrue(kubectl.log("kafka-0", "kafka", false).isTimeout());
     Files.deleteIfExists(directory.resolve("calls"));
     assertEquals(
@@ -194,9 +197,9 @@ class KubectlTest {
   /** The fake API server responds only after the first line has been printed. */
   @Test
   void printsFirstLineBeforeApiServerResponds() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     kubectl("state: well", committed);
-    Kubectl kubectl = script(
+    Kubectl kubectl = createFakeKubectl(
         KUBECTL.replace("cat cluster.json", "until [ -d go ]; do sleep 1; done; cat cluster.json"),
         committed);
     List<String> lines = new ArrayList<>();
@@ -210,7 +213,7 @@ class KubectlTest {
 
   @Test
   void reportsMissingKubectl() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     Kubectl absent = new Kubectl(directory.resolve("none").toString(), "", "");
     ClusterUnreachableException none = assertThrows(
         ClusterUnreachableException.class, () -> Status.of(committed, absent, line -> {}));
@@ -221,8 +224,8 @@ class KubectlTest {
   /** Without a context, kubectl would connect to localhost. */
   @Test
   void queriesNoServerWithoutContext() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
-    Kubectl kubectl = script(
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
+    Kubectl kubectl = createFakeKubectl(
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/calls\"\n"
             + "echo 'error: current-context is not set' >&2; exit 1\n",
         committed);
@@ -236,9 +239,9 @@ class KubectlTest {
   /** A user may have permission to list only some kinds. */
   @Test
   void continuesWhenSomeKindsAreForbidden() throws Exception {
-    CommittedManifests committed = StatesTest.committed("smallest");
+    CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
     kubectl("state: well", committed);
-    Kubectl kubectl = script(
+    Kubectl kubectl = createFakeKubectl(
         KUBECTL.replace("cat cluster.json", "echo 'nodes is forbidden' >&2; exit 1"), committed);
     List<String> lines = new ArrayList<>();
     assertEquals(List.of(), Status.of(committed, kubectl, lines::add).problems());

@@ -36,7 +36,7 @@ class MovesTest {
   }
 
   private static List<String> output(String bundle, String state) throws Exception {
-    CommittedManifests committed = StatesTest.committed(bundle);
+    CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
     List<String> lines = new ArrayList<>();
     Status.of(committed, new StateCase(committed, YamlNodes.of(state)), lines::add);
     return lines;

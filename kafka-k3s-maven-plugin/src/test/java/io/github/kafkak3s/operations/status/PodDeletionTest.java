@@ -55,11 +55,12 @@ class PodDeletionTest {
    */
   @Test
   void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
-    CommittedManifests smallest = StatesTest.committed("smallest");
+    CommittedManifests smallest = StatesTest.loadCommittedManifests("smallest");
     int next = 0;
     for (YamlNode state : StatesTest.states()) {
       String bundle = state.textAt("bundle");
-      CommittedManifests committed = bundle.isEmpty() ? smallest : StatesTest.committed(bundle);
+      CommittedManifests committed =
+          bundle.isEmpty() ? smallest : StatesTest.loadCommittedManifests(bundle);
       check(state.textAt("state"), committed, new StateCase(committed, state));
       YamlNode starting = YamlNodes.of("""
           {at: [kafka-%1$s], kafka: {state: {running: {startedAt: '2026-12-20T18:44:00Z'}}},
@@ -83,7 +84,8 @@ class PodDeletionTest {
   private void check(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {
     List<Problem> problems = Status.of(committed, queries, line -> {}).problems();
-    List<PodState> pods = committed.kafka(StatusContext.read(queries.objects()).pods());
+    List<PodState> pods = committed.selectKafkaResources(
+        StatusContext.read(queries.namespaceObjects()).pods());
     Controllers controllers = Controllers.of(committed, pods);
     List<String> starting = problems.stream()
         .filter(each -> each.isInfo() && each.what().matches(".*(is starting|are terminating).*"))

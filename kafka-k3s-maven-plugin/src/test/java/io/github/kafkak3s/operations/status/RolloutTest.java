@@ -42,7 +42,7 @@ class RolloutTest {
    * state.
    */
   private boolean isRolledOut(String bundle, Duration timeout, String... states) throws Exception {
-    CommittedManifests committed = StatesTest.committed(bundle);
+    CommittedManifests committed = StatesTest.loadCommittedManifests(bundle);
     Iterator<String> next = List.of(states).iterator();
     String[] state = {""};
     return new Rollout(
@@ -51,8 +51,8 @@ class RolloutTest {
               clock.sleep(Duration.ofSeconds(15));
               state[0] = next.hasNext() ? next.next() : state[0];
               return state[0].isEmpty()
-                  ? QueryResult.none("connection refused")
-                  : new StateCase(committed, YamlNodes.of(state[0])).objects();
+                  ? QueryResult.failure("connection refused")
+                  : new StateCase(committed, YamlNodes.of(state[0])).namespaceObjects();
             },
             () ->
                 new KafkaTools(committed, new StateCase(committed, YamlNodes.of(state[0]))).query(),

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * directory overrides individual files.
  */
 class SavedStatesTest {
-  private static final Path SAVED = CaseFiles.group("status").resolve("saved");
+  private static final Path SAVED = CaseFiles.groupDirectory("status").resolve("saved");
 
   @TempDir
   private Path directory;

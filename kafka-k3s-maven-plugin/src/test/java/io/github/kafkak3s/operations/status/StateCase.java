@@ -97,16 +97,16 @@ final class StateCase implements ClusterQueries {
                     conditions: [{type: Ready, status: "True"}]}}""".formatted(i)));
     }
     put(map("{kind: StorageClass, metadata: {name: local-path}}"));
-    states.forEach(this::change);
+    states.forEach(this::applyState);
   }
 
   /** Returns a cluster that has recovered from a state but still has its events and logs. */
-  static StateCase after(CommittedManifests committed, YamlNode state) {
+  static StateCase recoveredFrom(CommittedManifests committed, YamlNode state) {
     return new StateCase(committed, true, List.of(state));
   }
 
   /** Returns a key's value from the first state that has it, or null. */
-  private YamlNode at(String key) {
+  private YamlNode stateValue(String key) {
     return states.stream()
         .filter(state -> state.at(key) != null && (!isPast || LINGERING_KEYS.contains(key)))
         .findFirst()
@@ -115,11 +115,11 @@ final class StateCase implements ClusterQueries {
   }
 
   private List<YamlNode> items(String key) {
-    return at(key) == null ? List.of() : at(key).itemsAt();
+    return stateValue(key) == null ? List.of() : stateValue(key).itemsAt();
   }
 
   private String text(String key) {
-    return at(key) == null ? "" : at(key).textAt();
+    return stateValue(key) == null ? "" : stateValue(key).textAt();
   }
 
   private void addPods(K8sObject workload) {
@@ -138,7 +138,7 @@ final class StateCase implements ClusterQueries {
              containerStatuses: [
                {name: kafka, ready: true, restartCount: 0, state: {running: {startedAt: "%4$s"}}}]}}
           """.formatted(name, workload.name(), i + 1, TIME)));
-      if (at("older") != null) {
+      if (stateValue("older") != null) {
         set(pod, "spec/containers/0/args".split("/"), 0, List.of());
       }
       list(pod, "spec", "volumes")
@@ -160,7 +160,7 @@ final class StateCase implements ClusterQueries {
     return (List<Object>) here;
   }
 
-  private void change(YamlNode state) {
+  private void applyState(YamlNode state) {
     List<String> pods = state.itemsAt("at").stream().map(YamlNode::textAt).toList();
     for (String key : List.copyOf(objects.keySet())) {
       boolean isOfKafka = key.startsWith("Pod/")
@@ -310,7 +310,7 @@ final class StateCase implements ClusterQueries {
     });
   }
 
-  private QueryResult answer(boolean isOfCluster) {
+  private QueryResult listObjectsAsJson(boolean isOfCluster) {
     List<Object> items = new ArrayList<>(isOfCluster ? List.of() : events);
     objects.forEach((key, object) -> {
       boolean isClusterScoped = key.startsWith("Node/")
@@ -329,14 +329,14 @@ final class StateCase implements ClusterQueries {
 
   @Override
   public QueryResult pods() {
-    return objects();
+    return namespaceObjects();
   }
 
   @Override
-  public QueryResult objects() {
+  public QueryResult namespaceObjects() {
     String resource = text("denied");
     return new QueryResult(
-        answer(false).text(),
+        listObjectsAsJson(false).text(),
         resource.isEmpty()
             ? ""
             : "Error from server (Forbidden): %1$s is forbidden: User \"dev\" cannot list resource \"%1$s\" in API group \"\" in the namespace \"kafka\""
@@ -351,7 +351,7 @@ final class StateCase implements ClusterQueries {
 
   @Override
   public QueryResult clusterObjects() {
-    return answer(true);
+    return listObjectsAsJson(true);
   }
 
   @Override
@@ -368,47 +368,48 @@ final class StateCase implements ClusterQueries {
   }
 
   @Override
-  public QueryResult kafka(ToolPod pod) {
+  public QueryResult queryKafkaState(ToolPod pod) {
     boolean isUnreachable =
         items("unreachable").stream().anyMatch(each -> each.textAt().equals(pod.pod()));
     if (!text("exec").isEmpty()) {
       return text("exec").equals("timeout")
           ? new QueryResult(
               "", "kubectl exec did not respond within 45 s", QueryResult.Outcome.TIMED_OUT)
-          : QueryResult.none(text("exec"));
+          : QueryResult.failure(text("exec"));
     }
     return isUnreachable
-        ? QueryResult.none("Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
-            + " connect: no route to host")
+        ? QueryResult.failure(
+            "Error from server: error dialing backend: dial tcp 192.168.1.13:10250:"
+                + " connect: no route to host")
         : new QueryResult(
-            tool("quorum", "LeaderId: 0\nCurrentVoters: [0,1,2]\n")
-                + tool(
+            toolOutput("quorum", "LeaderId: 0\nCurrentVoters: [0,1,2]\n")
+                + toolOutput(
                     "partitions",
                     "\tTopic: t\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2\n")
-                + tool("options", ""),
+                + toolOutput("options", ""),
             "");
   }
 
-  private String tool(String name, String healthy) {
-    return at(name) == null ? healthy : text(name);
+  private String toolOutput(String name, String healthy) {
+    return stateValue(name) == null ? healthy : text(name);
   }
 
   @Override
-  public QueryResult existing(String namespace, List<String> names) {
+  public QueryResult findExistingObjects(String namespace, List<String> names) {
     if (!text("existing").isEmpty()) {
-      return QueryResult.none(text("existing"));
+      return QueryResult.failure(text("existing"));
     }
     return new QueryResult(
         committed.bundle().set().objects().stream()
             .filter(object -> objects.containsKey(object.kind() + "/" + object.name()))
-            .map(OtherObjects::reference)
+            .map(OtherObjects::kubectlNameOf)
             .filter(names::contains)
             .collect(Collectors.joining("\n")),
         "");
   }
 
   @Override
-  public QueryResult secrets() {
+  public QueryResult secretNames() {
     return new QueryResult(text("secrets"), "");
   }
 
@@ -419,22 +420,23 @@ final class StateCase implements ClusterQueries {
 
   @Override
   public QueryResult cronJobs() {
-    return objects();
+    return namespaceObjects();
   }
 
   @Override
   public QueryResult backupReport(String pod, String file) {
     String name = pod + "." + file.substring(file.lastIndexOf('/') + 1);
-    return new QueryResult(at("reports") == null ? "" : at("reports").textAt(name), "");
+    return new QueryResult(
+        stateValue("reports") == null ? "" : stateValue("reports").textAt(name), "");
   }
 
   @Override
   public QueryResult certificates() {
     List<Object> items = new ArrayList<>();
     for (K8sObject object : committed.bundle().set().objects()) {
-      if (object.is("Certificate") && at("certificate") != null) {
+      if (object.is("Certificate") && stateValue("certificate") != null) {
         Map<String, Object> tree = tree(object.node());
-        tree.put("status", YamlTrees.of(at("certificate")));
+        tree.put("status", YamlTrees.of(stateValue("certificate")));
         items.add(tree);
       }
     }
@@ -442,12 +444,13 @@ final class StateCase implements ClusterQueries {
   }
 
   @Override
-  public QueryResult issuance() {
-    if (at("issuance") == null || !text("issuance").isEmpty()) {
-      return QueryResult.none(text("issuance"));
+  public QueryResult certificateRequestsAndIssuers() {
+    if (stateValue("issuance") == null || !text("issuance").isEmpty()) {
+      return QueryResult.failure(text("issuance"));
     }
     return new QueryResult(
-        JsonWriter.write(Map.of("kind", "List", "items", YamlTrees.of(at("issuance")))), "");
+        JsonWriter.write(Map.of("kind", "List", "items", YamlTrees.of(stateValue("issuance")))),
+        "");
   }
 
   @Override
@@ -456,9 +459,9 @@ final class StateCase implements ClusterQueries {
   }
 
   @Override
-  public QueryResult dns() {
+  public QueryResult coreDnsPods() {
     List<YamlNode> nodes =
-        at("dns") == null ? YamlNodes.of("[node-1, node-2]").itemsAt() : items("dns");
+        stateValue("dns") == null ? YamlNodes.of("[node-1, node-2]").itemsAt() : items("dns");
     if (nodes.isEmpty()) {
       return new QueryResult("", "");
     }

@@ -36,12 +36,14 @@ class StatesTest {
 
   @Test
   void messagesMatchGoldenFile() throws Exception {
-    Path cases = CaseFiles.group("status");
+    Path cases = CaseFiles.groupDirectory("status");
     StringBuilder messages = new StringBuilder();
     for (YamlNode state : states()) {
       String bundle = state.textAt("bundle");
       messages
-          .append(new StateCase(committed(bundle.isEmpty() ? "smallest" : bundle), state).text())
+          .append(
+              new StateCase(loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state)
+                  .text())
           .append('\n');
     }
     // Normalize the content hash in the names of provisioning Jobs.
@@ -52,7 +54,7 @@ class StatesTest {
   /** Each error must still be reported while another pod is in a transient state. */
   @Test
   void transientStatesDoNotHideErrors() throws Exception {
-    CommittedManifests committed = committed("smallest");
+    CommittedManifests committed = loadCommittedManifests("smallest");
     List<String> hidden = new ArrayList<>();
     int next = 0;
     for (YamlNode state : states()) {
@@ -92,8 +94,8 @@ class StatesTest {
   void reportsEveryOutageAsError() throws Exception {
     Pattern outage =
         Pattern.compile("clients cannot write(?!: the cluster (is )?stop)|only connected");
-    for (String state :
-        Files.readString(CaseFiles.group("status").resolve("messages.txt")).split("\n\n")) {
+    for (String state : Files.readString(CaseFiles.groupDirectory("status").resolve("messages.txt"))
+        .split("\n\n")) {
       assertTrue(!outage.matcher(state).find() || state.contains("\nerror: "), state);
     }
   }
@@ -104,7 +106,8 @@ class StatesTest {
     List<String> outlived = new ArrayList<>();
     for (YamlNode state : states()) {
       String bundle = state.textAt("bundle");
-      StateCase after = StateCase.after(committed(bundle.isEmpty() ? "smallest" : bundle), state);
+      StateCase after = StateCase.recoveredFrom(
+          loadCommittedManifests(bundle.isEmpty() ? "smallest" : bundle), state);
       after.problems().stream()
           // Exclude the problems that persist after recovery: lost records, and a broker that
           // cannot be drained with the committed manifests.
@@ -117,21 +120,22 @@ class StatesTest {
   }
 
   static List<YamlNode> states() throws Exception {
-    return YamlNodes.all(Files.readString(CaseFiles.group("status").resolve("states.yaml")));
+    return YamlNodes.all(
+        Files.readString(CaseFiles.groupDirectory("status").resolve("states.yaml")));
   }
 
   /** Loads the manifests from a directory next to {@code states.yaml}, or from a golden bundle. */
-  static CommittedManifests committed(String name) throws Exception {
-    Path own = CaseFiles.group("status").resolve(name);
+  static CommittedManifests loadCommittedManifests(String name) throws Exception {
+    Path own = CaseFiles.groupDirectory("status").resolve(name);
     Path deploy = switch (name) {
-      case "grown" -> GoldenBundles.scaledUp();
-      case "grown-brokers" -> GoldenBundles.scaledUp("""
+      case "grown" -> GoldenBundles.compileScaledUpCluster();
+      case "grown-brokers" -> GoldenBundles.compileScaledUpCluster("""
           controllers: {roles: [controller], firstNodeId: 0, replicas: 3, storage: {size: 1Gi}},
               brokers: {roles: [broker], firstNodeId: 100, replicas: %s, storage: {size: 10Gi}}""");
       default ->
         ScaledBundles.has(name)
             ? ScaledBundles.deploy(name)
-            : Files.exists(own) ? own : GoldenBundles.deploy(name);
+            : Files.exists(own) ? own : GoldenBundles.compileToDirectory(name);
     };
     return CommittedManifests.find(deploy, "deploy", new Findings()).get(0);
   }

@@ -71,7 +71,7 @@ class StatusTest {
   @TempDir
   private Path directory;
 
-  private void script(String name, String text) throws IOException {
+  private void writeScript(String name, String text) throws IOException {
     Path file = directory.resolve(name);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
@@ -79,9 +79,9 @@ class StatusTest {
   }
 
   /** Creates the parts of the image that the goal needs: Java and Kafka's libraries. */
-  private void image(BareMachine machine) throws IOException {
+  private void createFakeImage(BareMachine machine) throws IOException {
     List<String> java = machine.command("-Xmx64m", "", List.of());
-    script(
+    writeScript(
         "bin/java",
         "#!/bin/sh\necho \"$*\" >> \"$(dirname \"$0\")/started\"\nexec '" + java.get(0) + "' '"
             + java.get(1) + "' \"$@\"\n");
@@ -100,8 +100,8 @@ class StatusTest {
     try (EmittedCluster cluster = EmittedCluster.of(LabBundles.RELEASE, CLUSTER)) {
       cluster.boot();
       cluster.provision();
-      script("kubectl", KUBECTL);
-      image(cluster.machine());
+      writeScript("kubectl", KUBECTL);
+      createFakeImage(cluster.machine());
       Files.writeString(directory.resolve("objects.json"), PODS);
       Path deploy = directory.resolve("deploy");
       CaseFiles.replace(deploy, cluster.bundle().files());
@@ -127,7 +127,7 @@ class StatusTest {
     try (BareMachine machine = BareMachine.of(LabBundles.RELEASE, List.of("kafka-0"))) {
       Path jar = directory.resolve("program.jar");
       Files.copy(Kubectl.class.getResourceAsStream("/io/github/kafkak3s/inspect/inspect.jar"), jar);
-      image(machine);
+      createFakeImage(machine);
       Process program = new ProcessBuilder(
               directory.resolve("bin/java").toString(),
               "-cp",

@@ -56,15 +56,16 @@ final class ClientRequests {
    *
    * @param end the request's deadline
    */
-  List<List<Object>> answer(String verb, List<String> arguments, long end) throws Exception {
+  List<List<Object>> handleRequest(String verb, List<String> arguments, long end) throws Exception {
     return switch (verb) {
-      case "cluster" -> cluster(end);
-      case "quorum" -> quorum(end);
-      case "create" -> List.of(create(arguments, end));
-      case "control" -> List.of(control(arguments.get(0), end));
-      case "group" -> List.of(group(arguments.get(0), end));
-      case "transaction" -> List.of(transaction(arguments.get(0), end));
-      case "refusal" -> List.of(refusal(arguments.get(0), arguments.get(1), end));
+      case "cluster" -> describeBrokers(end);
+      case "quorum" -> describeQuorum(end);
+      case "create" -> List.of(createTopic(arguments, end));
+      case "control" -> List.of(createProbeTopic(arguments.get(0), end));
+      case "group" -> List.of(commitAndReadGroupOffset(arguments.get(0), end));
+      case "transaction" -> List.of(commitTestTransaction(arguments.get(0), end));
+      case "refusal" ->
+        List.of(describeTopicAsOtherClient(arguments.get(0), arguments.get(1), end));
       case "traffic" -> startTraffic(arguments);
       case "stop" -> List.of(List.of(traffic().stop(end)));
       case "verify" -> traffic().readAllPartitions(end);
@@ -94,18 +95,18 @@ final class ClientRequests {
   }
 
   /** Returns a row for each unfenced broker: ID, host, port and connection error, if any. */
-  private List<List<Object>> cluster(long end) throws Exception {
+  private List<List<Object>> describeBrokers(long end) throws Exception {
     List<List<Object>> rows = new ArrayList<>();
     for (Node node : admin()
         .describeCluster(new DescribeClusterOptions().timeoutMs(remainingMillis(end)))
         .nodes()
         .get()) {
-      rows.add(List.of(node.id(), node.host(), node.port(), problem(node)));
+      rows.add(List.of(node.id(), node.host(), node.port(), connectionError(node)));
     }
     return rows;
   }
 
-  private static String problem(Node node) {
+  private static String connectionError(Node node) {
     InetSocketAddress address = new InetSocketAddress(node.host(), node.port());
     if (address.isUnresolved()) {
       return "its name is not known";
@@ -122,7 +123,7 @@ final class ClientRequests {
    * Describes the quorum. The first row holds the leader ID. Each further row holds a voter's ID
    * and log end offset, which is -1 if the voter has never fetched.
    */
-  private List<List<Object>> quorum(long end) throws Exception {
+  private List<List<Object>> describeQuorum(long end) throws Exception {
     QuorumInfo quorum = admin()
         .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(remainingMillis(end)))
         .quorumInfo()
@@ -138,16 +139,17 @@ final class ClientRequests {
    * for the cluster default) and {@code key=value} configs. Returns the partition count, the
    * replication factor, and the effective {@code min.insync.replicas} with its config source.
    */
-  private List<Object> create(List<String> arguments, long end) throws Exception {
+  private List<Object> createTopic(List<String> arguments, long end) throws Exception {
     String name = arguments.get(0);
     int partitions = Integer.parseInt(arguments.get(1));
     short factor = Short.parseShort(arguments.get(2));
-    Map<String, String> options = RehearsalClient.pairs(arguments.subList(3, arguments.size()));
+    Map<String, String> options =
+        RehearsalClient.parseKeyValuePairs(arguments.subList(3, arguments.size()));
     NewTopic topic = new NewTopic(
             name, Optional.of(partitions), factor < 0 ? Optional.empty() : Optional.of(factor))
         .configs(options);
-    create(topic, end);
-    TopicDescription made = retryUntil(end, () -> described(name, end));
+    createTopic(topic, end);
+    TopicDescription made = retryUntil(end, () -> describeTopicWithLeaders(name, end));
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
     Map<ConfigResource, Config> configs = retryUntil(
         end,
@@ -160,7 +162,7 @@ final class ClientRequests {
     return List.of(made.partitions().size(), replicas, minIsr.value(), minIsr.source());
   }
 
-  private TopicDescription described(String name, long end) throws Exception {
+  private TopicDescription describeTopicWithLeaders(String name, long end) throws Exception {
     TopicDescription topic = admin()
         .describeTopics(List.of(name))
         .allTopicNames()
@@ -184,7 +186,7 @@ final class ClientRequests {
     }
   }
 
-  private void create(NewTopic topic, long end) throws Exception {
+  private void createTopic(NewTopic topic, long end) throws Exception {
     retryUntil(end, () -> {
       try {
         admin()
@@ -205,12 +207,12 @@ final class ClientRequests {
    * Tests that the controllers work by creating an otherwise unused single-replica topic. Returns
    * the start and end time of the request.
    */
-  private List<Object> control(String name, long end) throws Exception {
+  private List<Object> createProbeTopic(String name, long end) throws Exception {
     long asked = client.now();
     NewTopic topic = new NewTopic(name, Optional.of(1), Optional.of((short) 1));
     retryUntil(end, () -> {
       try {
-        create(topic, end);
+        createTopic(topic, end);
         return topic;
       } catch (ExecutionException e) {
         // Retry, because a newly active controller treats each broker as fenced until that broker
@@ -228,7 +230,8 @@ final class ClientRequests {
    * Describes a topic using the client config in the given file. Returns the class name and message
    * of the resulting exception, or two empty strings on success.
    */
-  private List<Object> refusal(String file, String topic, long end) throws Exception {
+  private List<Object> describeTopicAsOtherClient(String file, String topic, long end)
+      throws Exception {
     Properties options = RehearsalClient.read(Path.of(file));
     try (Admin other = Admin.create(options)) {
       other
@@ -243,7 +246,7 @@ final class ClientRequests {
   }
 
   /** Commits a consumer group offset, then reads it back and returns it. */
-  private List<Object> group(String topic, long end) throws Exception {
+  private List<Object> commitAndReadGroupOffset(String topic, long end) throws Exception {
     TopicPartition partition = new TopicPartition(topic, 0);
     Duration timeout = Duration.ofMillis(Math.max(1, end - client.now()));
     try (KafkaConsumer<Long, Long> consumer = new KafkaConsumer<>(
@@ -258,7 +261,7 @@ final class ClientRequests {
   }
 
   /** Commits a transaction that contains one record. */
-  private List<Object> transaction(String topic, long end) {
+  private List<Object> commitTestTransaction(String topic, long end) {
     long timeout = Math.max(1, end - client.now());
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
         client.options(
@@ -283,7 +286,7 @@ final class ClientRequests {
 
   /** Starts producing and consuming. Each argument has the form {@code topic=partitionCount}. */
   private synchronized List<List<Object>> startTraffic(List<String> topics) {
-    Map<String, String> counts = RehearsalClient.pairs(topics);
+    Map<String, String> counts = RehearsalClient.parseKeyValuePairs(topics);
     List<TopicPartition> partitions = new ArrayList<>();
     counts.forEach((topic, count) -> {
       for (int i = 0; i < Integer.parseInt(count); i++) {

@@ -45,13 +45,13 @@ final class ClientTraffic {
   ClientTraffic(RehearsalClient client, Collection<TopicPartition> partitions) {
     this.client = client;
     this.partitions = List.copyOf(partitions);
-    run("drill-producer", this::send);
-    run("drill-reader", this::read);
-    run("drill-rereader", this::readAgain);
+    startThread("drill-producer", this::send);
+    startThread("drill-reader", this::read);
+    startThread("drill-rereader", this::rereadOldestRecords);
   }
 
-  private void run(String name, Runnable task) {
-    RehearsalClient.background(name, () -> {
+  private void startThread(String name, Runnable task) {
+    RehearsalClient.startDaemonThread(name, () -> {
       try {
         task.run();
       } catch (RuntimeException e) {
@@ -106,7 +106,7 @@ final class ClientTraffic {
   }
 
   private void read() {
-    try (KafkaConsumer<Long, Long> consumer = consumer("max.poll.records=500")) {
+    try (KafkaConsumer<Long, Long> consumer = createConsumer("max.poll.records=500")) {
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       while (true) {
@@ -117,9 +117,9 @@ final class ClientTraffic {
     }
   }
 
-  private void readAgain() {
+  private void rereadOldestRecords() {
     try (KafkaConsumer<Long, Long> consumer =
-        consumer("max.poll.records=50", "max.partition.fetch.bytes=1", "fetch.max.bytes=1")) {
+        createConsumer("max.poll.records=50", "max.partition.fetch.bytes=1", "fetch.max.bytes=1")) {
       consumer.assign(partitions);
       while (true) {
         consumer.seekToBeginning(partitions);
@@ -169,14 +169,14 @@ final class ClientTraffic {
       TreeSet<Long> found = new TreeSet<>();
       long share = Math.max(0, end - client.now()) / (partitions.size() - rows.size());
       String problem = readToEnd(partition, found, client.now() + share);
-      rows.add(List.of(partition, ranges(found), problem));
+      rows.add(List.of(partition, formatRanges(found), problem));
     }
     return rows;
   }
 
   private String readToEnd(TopicPartition partition, Set<Long> found, long end) {
     Duration timeout = Duration.ofMillis(Math.max(1, end - client.now()));
-    try (KafkaConsumer<Long, Long> consumer = consumer()) {
+    try (KafkaConsumer<Long, Long> consumer = createConsumer()) {
       long last = consumer.endOffsets(Set.of(partition), timeout).getOrDefault(partition, 0L);
       consumer.assign(Set.of(partition));
       consumer.seekToBeginning(Set.of(partition));
@@ -192,7 +192,7 @@ final class ClientTraffic {
     }
   }
 
-  private static String ranges(TreeSet<Long> numbers) {
+  private static String formatRanges(TreeSet<Long> numbers) {
     List<String> ranges = new ArrayList<>();
     long first = 0;
     for (long number : numbers) {
@@ -204,7 +204,7 @@ final class ClientTraffic {
     return String.join(",", ranges);
   }
 
-  private KafkaConsumer<Long, Long> consumer(String... more) {
+  private KafkaConsumer<Long, Long> createConsumer(String... more) {
     List<String> options =
         new ArrayList<>(List.of("auto.offset.reset=earliest", "enable.auto.commit=false"));
     options.addAll(List.of(more));

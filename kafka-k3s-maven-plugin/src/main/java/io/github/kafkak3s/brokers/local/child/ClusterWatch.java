@@ -36,13 +36,13 @@ final class ClusterWatch {
   ClusterWatch(RehearsalClient client, Admin admin) {
     this.client = client;
     this.admin = admin;
-    run("drill-quorum", this::pollQuorum);
+    startPollingThread("drill-quorum", this::pollQuorum);
   }
 
   /** Starts polling the partitions of the given topics. */
   void watchTopics(Collection<String> topics) {
     List<String> names = List.copyOf(topics);
-    run("drill-topics", () -> pollTopics(names));
+    startPollingThread("drill-topics", () -> pollTopics(names));
   }
 
   /** A query that runs repeatedly. */
@@ -50,8 +50,8 @@ final class ClusterWatch {
     void poll() throws Exception;
   }
 
-  private static void run(String name, Poll look) {
-    RehearsalClient.background(name, () -> {
+  private static void startPollingThread(String name, Poll look) {
+    RehearsalClient.startDaemonThread(name, () -> {
       while (true) {
         try {
           look.poll();
@@ -103,14 +103,21 @@ final class ClusterWatch {
       for (TopicPartitionInfo each : topic.partitions()) {
         String name = topic.name() + "-" + each.partition();
         int leader = each.leader() == null ? -1 : each.leader().id();
-        if (updateState(name, List.of(leader, ids(each.replicas()), ids(each.isr())))) {
-          client.emit("partition", now, name, leader, ids(each.replicas()), ids(each.isr()));
+        if (updateState(
+            name, List.of(leader, joinNodeIds(each.replicas()), joinNodeIds(each.isr())))) {
+          client.emit(
+              "partition",
+              now,
+              name,
+              leader,
+              joinNodeIds(each.replicas()),
+              joinNodeIds(each.isr()));
         }
       }
     }
   }
 
-  private static String ids(List<Node> nodes) {
+  private static String joinNodeIds(List<Node> nodes) {
     return nodes.stream().map(node -> Integer.toString(node.id())).collect(Collectors.joining(","));
   }
 

@@ -62,16 +62,16 @@ public final class RehearsalClient {
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] request = line.split("\t", -1);
-      background("request", () -> answer(requests, request));
+      startDaemonThread("request", () -> handleRequest(requests, request));
     }
   }
 
-  private void answer(ClientRequests requests, String[] request) {
+  private void handleRequest(ClientRequests requests, String[] request) {
     String number = request[0];
     try {
       long end = now() + Long.parseLong(request[1]);
       List<String> arguments = Arrays.asList(request).subList(3, request.length);
-      for (List<Object> row : requests.answer(request[2], arguments, end)) {
+      for (List<Object> row : requests.handleRequest(request[2], arguments, end)) {
         emit("=\t" + number, row.toArray());
       }
       emit(".", number);
@@ -93,7 +93,7 @@ public final class RehearsalClient {
   }
 
   /** Starts a daemon thread. */
-  static void background(String name, Runnable task) {
+  static void startDaemonThread(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     thread.start();
@@ -120,12 +120,12 @@ public final class RehearsalClient {
   Properties options(String... more) {
     Properties all = new Properties();
     all.putAll(options);
-    all.putAll(pairs(List.of(more)));
+    all.putAll(parseKeyValuePairs(List.of(more)));
     return all;
   }
 
   /** Parses {@code key=value} strings into a map, preserving their order. */
-  static Map<String, String> pairs(List<String> texts) {
+  static Map<String, String> parseKeyValuePairs(List<String> texts) {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (String each : texts) {
       int equals = each.indexOf('=');

@@ -46,16 +46,16 @@ record Authorization(Authorizer authorizer) {
    * Returns the principal names that a Kafka node's certificate can use in order to be authorized
    * by the other Kafka nodes.
    */
-  List<String> peers() {
+  List<String> authorizedPeerNames() {
     return authorizer.superUsers().isPresent() ? superUsers() : List.of(BROKER);
   }
 
   /**
    * Returns the user name that Kafka nodes use on a listener: the configured name, or a best guess.
    */
-  String peer(ListenerSecurity listener, String mechanism) {
+  String peerUserName(ListenerSecurity listener, String mechanism) {
     return listener
-        .jaas(mechanism)
+        .parseJaasUsers(mechanism)
         .username()
         .or(() -> superUsers().stream()
             .filter(name -> name.indexOf('=') < 0 && !name.equals(ANONYMOUS))
@@ -80,8 +80,8 @@ record Authorization(Authorizer authorizer) {
     }
     Set<String> users = new LinkedHashSet<>(configuredSuperUsers());
     if (authorizer.superUsers().isEmpty()) {
-      listeners.forEach(
-          listener -> peer(listener, certificate).ifPresent(name -> users.add(USER + name)));
+      listeners.forEach(listener ->
+          peerUserName(listener, certificate).ifPresent(name -> users.add(USER + name)));
     }
     for (ListenerSecurity listener : forClients) {
       if (listener.isAuthenticated() || mayAllowAnonymous(listeners, forClients)) {
@@ -110,13 +110,14 @@ record Authorization(Authorizer authorizer) {
     return !canSay && areNodesKnown;
   }
 
-  private Optional<String> peer(ListenerSecurity listener, Optional<X500Principal> certificate) {
+  private Optional<String> peerUserName(
+      ListenerSecurity listener, Optional<X500Principal> certificate) {
     Optional<String> mechanism = listener.peersMechanism();
     if (mechanism.isPresent()) {
-      return Optional.of(peer(listener, mechanism.get()));
+      return Optional.of(peerUserName(listener, mechanism.get()));
     }
     return listener.use() != ListenerSecurity.Use.CLIENTS && listener.acceptsClientCertificate()
-        ? certificate.flatMap(listener.rules()::name)
+        ? certificate.flatMap(listener.principalMappingRules()::principalNameOf)
         : Optional.empty();
   }
 
@@ -140,7 +141,10 @@ record Authorization(Authorizer authorizer) {
       return Optional.of(client);
     }
     return listener.acceptsClientCertificate()
-        ? listener.rules().subjectWith(client).flatMap(listener.rules()::name)
+        ? listener
+            .principalMappingRules()
+            .subjectWith(client)
+            .flatMap(listener.principalMappingRules()::principalNameOf)
         : Optional.of(ANONYMOUS);
   }
 }

@@ -20,34 +20,36 @@ import javax.security.auth.x500.X500Principal;
 /** Writes config files for test clients, including clients that the brokers must reject. */
 record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles files) {
   /** Writes the config file for a client with valid credentials. */
-  Path accepted(ListenerSecurity listener, String user, String bootstrap)
+  Path writeValidClientConfig(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     return write(listener, user, user, bootstrap, authority, passwords.apply(user));
   }
 
   /** Writes the Java, librdkafka and Spring config files for a declared user. */
-  void declared(ListenerSecurity listener, String user, String bootstrap)
+  void writeDeclaredUserConfigs(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     Map<String, String> options =
-        options(listener, user, bootstrap, authority, passwords.apply(user));
+        buildClientConfig(listener, user, bootstrap, authority, passwords.apply(user));
     ClientOptions client = new ClientOptions(options);
-    files.write(user + ".properties", client.properties());
-    files.write(user + ".librdkafka.json", client.librdkafka());
-    files.write(user + ".spring.properties", client.spring());
+    files.write(user + ".properties", client.toJavaProperties());
+    files.write(user + ".librdkafka.json", client.toLibrdkafkaJson());
+    files.write(user + ".spring.properties", client.toSpringProperties());
   }
 
   /** Writes config files for the clients that a listener must reject. */
-  List<RefusedClient> refused(ListenerSecurity listener, String bootstrap)
+  List<RefusedClient> writeRejectedClientConfigs(ListenerSecurity listener, String bootstrap)
       throws IOException, GeneralSecurityException {
     List<RefusedClient> refused = new ArrayList<>();
     String client = TestCredentials.CLIENT;
-    if (listener.isSasl() && !listener.supported().get(0).equals(ListenerSecurity.TOKENS)) {
+    if (listener.isSasl()
+        && !listener.supportedMechanisms().get(0).equals(ListenerSecurity.TOKENS)) {
       Path file = write(listener, "wrong", client, bootstrap, authority, Passwords.random());
       refused.add(new RefusedClient(
           "a wrong password", listener.name(), file, "SaslAuthenticationException"));
     }
     if (listener.requiresClientCertificate()) {
-      Path file = write(listener, "foreign", client, bootstrap, authority.another(), "");
+      Path file = write(
+          listener, "foreign", client, bootstrap, authority.createUnrelatedCaWithSameName(), "");
       refused.add(new RefusedClient(
           "a certificate from an untrusted CA",
           listener.name(),
@@ -56,7 +58,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
     }
     if (new Authorization(listener.options())
         .deniesClient(listener, TestCredentials.UNAUTHORIZED)) {
-      Path file = accepted(listener, TestCredentials.UNAUTHORIZED, bootstrap);
+      Path file = writeValidClientConfig(listener, TestCredentials.UNAUTHORIZED, bootstrap);
       refused.add(
           new RefusedClient("no ACL", listener.name(), file, "TopicAuthorizationException"));
     }
@@ -72,29 +74,31 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
       String password)
       throws IOException, GeneralSecurityException {
     String name = listener.name().toLowerCase(Locale.ROOT) + "-" + kind + ".properties";
-    Map<String, String> options = options(listener, user, bootstrap, issuer, password);
+    Map<String, String> options = buildClientConfig(listener, user, bootstrap, issuer, password);
     return files.write(name, PropertiesText.write(options));
   }
 
   /** Returns a self-contained client config that references no other file. */
-  private Map<String, String> options(
+  private Map<String, String> buildClientConfig(
       ListenerSecurity listener, String user, String bootstrap, Authority issuer, String password)
       throws IOException, GeneralSecurityException {
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", bootstrap);
     listener.protocol().ifPresent(protocol -> options.put("security.protocol", protocol.name()));
     if (listener.isTls()) {
-      X500Principal subject =
-          listener.rules().subjectWith(user).orElse(new X500Principal("CN=" + user));
+      X500Principal subject = listener
+          .principalMappingRules()
+          .subjectWith(user)
+          .orElse(new X500Principal("CN=" + user));
       options.putAll(Identity.trustOptions(authority.certificate()));
-      options.putAll(issuer.issue(subject, List.of(), List.of()).options());
+      options.putAll(issuer.issue(subject, List.of(), List.of()).keystoreProperties());
     }
     if (listener.isSasl()) {
-      String mechanism = listener.supported().get(0);
+      String mechanism = listener.supportedMechanisms().get(0);
       options.put("sasl.mechanism", mechanism);
       options.put(
           "sasl.jaas.config",
-          new LoginModules(Optional.of(user), List.of()).text(mechanism, each -> password));
+          new LoginModules(Optional.of(user), List.of()).toJaasConfig(mechanism, each -> password));
     }
     return options;
   }

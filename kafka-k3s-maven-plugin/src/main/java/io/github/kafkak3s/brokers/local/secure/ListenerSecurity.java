@@ -55,7 +55,7 @@ record ListenerSecurity(
     for (NodeListener each : node.listeners()) {
       Use use = each.isController()
           ? Use.CONTROLLERS
-          : options.isBetweenBrokers(each.name()) ? Use.BROKERS : Use.CLIENTS;
+          : options.isInterBrokerListener(each.name()) ? Use.BROKERS : Use.CLIENTS;
       listeners.add(new ListenerSecurity(each.name(), each.protocol(), use, options));
     }
     for (String name : options.list("controller.listener.names").orElse(List.of())) {
@@ -64,7 +64,7 @@ record ListenerSecurity(
           && listeners.stream().noneMatch(each -> each.name().equals(upper))) {
         listeners.add(new ListenerSecurity(
             upper,
-            Optional.ofNullable(ListenerReader.protocols(options).get(upper)),
+            Optional.ofNullable(ListenerReader.parseProtocolMap(options).get(upper)),
             Use.CONTROLLERS,
             options));
       }
@@ -122,7 +122,7 @@ record ListenerSecurity(
   }
 
   /** Returns the listener's {@code ssl.principal.mapping.rules}. */
-  PrincipalRules rules() {
+  PrincipalRules principalMappingRules() {
     return new PrincipalRules(value("ssl.principal.mapping.rules"));
   }
 
@@ -136,7 +136,7 @@ record ListenerSecurity(
   }
 
   /** Returns the enabled SASL mechanisms for which test credentials can be created. */
-  List<String> supported() {
+  List<String> supportedMechanisms() {
     return mechanisms().stream().filter(this::isSupported).toList();
   }
 
@@ -152,22 +152,23 @@ record ListenerSecurity(
 
   /** Returns the SASL mechanism that Kafka nodes use on this listener, if any. */
   Optional<String> peersMechanism() {
-    String option = peersOption();
+    String option = peerMechanismProperty();
     return isSasl() && use != Use.CLIENTS
-        ? Optional.of(options.assumed().text(option).toUpperCase(Locale.ROOT))
+        ? Optional.of(
+            options.toBrokerConfigWithDefaults().stringValue(option).toUpperCase(Locale.ROOT))
         : Optional.empty();
   }
 
-  /** Returns the source location of the property named by {@link #peersOption}. */
-  Place peersPlace() {
+  /** Returns the source location of the property named by {@link #peerMechanismProperty}. */
+  Place peerMechanismLocation() {
     return options
-        .withDefaults(peersOption())
+        .withDefaults(peerMechanismProperty())
         .map(NodeOption::valuePlace)
         .orElse(options.placeOfAbsent());
   }
 
   /** Returns the name of the property that sets the SASL mechanism between Kafka nodes. */
-  String peersOption() {
+  String peerMechanismProperty() {
     return use == Use.CONTROLLERS
         ? "sasl.mechanism.controller.protocol"
         : "sasl.mechanism.inter.broker.protocol";
@@ -178,7 +179,7 @@ record ListenerSecurity(
    * its SASL mechanisms has test credentials.
    */
   boolean isLeftOut() {
-    return use == Use.CLIENTS && isSasl() && supported().isEmpty();
+    return use == Use.CLIENTS && isSasl() && supportedMechanisms().isEmpty();
   }
 
   /** Returns the name of the {@code sasl.jaas.config} property for a mechanism. */
@@ -187,7 +188,7 @@ record ListenerSecurity(
   }
 
   /** Returns the user names in the JAAS config for a mechanism. */
-  LoginModules jaas(String mechanism) {
+  LoginModules parseJaasUsers(String mechanism) {
     return LoginModules.parse(options
         .withImageDefaults(jaasOption(mechanism))
         .map(fact -> fact.text().raw())

@@ -36,7 +36,7 @@ record LoginModules(Optional<String> username, List<String> users) {
    *
    * @param password maps a user name to a password or a config provider reference
    */
-  String text(String mechanism, UnaryOperator<String> password) {
+  String toJaasConfig(String mechanism, UnaryOperator<String> password) {
     Map<String, String> options = new LinkedHashMap<>();
     if (mechanism.equals(ListenerSecurity.TOKENS)) {
       username.ifPresent(name -> options.put("unsecuredLoginStringClaim_sub", name));

@@ -29,7 +29,7 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
     List<String> all = node.effective().list(LIST).orElse(List.of());
     for (NodeOption fact : node.effective().all()) {
       if (!replaced.has(fact.name()) && !fact.name().startsWith(LIST + ".")) {
-        check(fact, all, leftOut);
+        clearOrRejectMissingReference(fact, all, leftOut);
       }
     }
     List<String> kept = new ArrayList<>(all);
@@ -60,9 +60,10 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
     return node.effective().value(LIST + "." + provider + ".class").orElse("").trim();
   }
 
-  private void check(NodeOption fact, List<String> providers, List<ListenerSecurity> leftOut)
+  private void clearOrRejectMissingReference(
+      NodeOption fact, List<String> providers, List<ListenerSecurity> leftOut)
       throws LocalException {
-    Optional<Reference> missing = Placeholders.in(fact.raw()).stream()
+    Optional<Reference> missing = Placeholders.findReferences(fact.raw()).stream()
         .filter(reference ->
             providers.contains(reference.provider()) && !isResolvableLocally(reference))
         .findFirst();
@@ -102,6 +103,7 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
     return fact.name().startsWith("sasl.")
         || leftOut.stream().anyMatch(listener -> fact.name().startsWith(listener.prefix()))
         || isOfListener && fact.name().contains(".sasl.")
-        || !isOfListener && node.effective().catalogue().broker(fact.name()).isEmpty();
+        || !isOfListener
+            && node.effective().catalogue().findBrokerProperty(fact.name()).isEmpty();
   }
 }

@@ -32,7 +32,7 @@ final class ReplacedOptions {
    */
   void put(String option, String value, String to, String why) {
     values.put(option, value);
-    replacements.add(node.podName(), option, from(option), to, why);
+    replacements.add(node.podName(), option, describeOriginalValue(option), to, why);
   }
 
   boolean has(String option) {
@@ -43,13 +43,13 @@ final class ReplacedOptions {
     return Collections.unmodifiableMap(values);
   }
 
-  private String from(String option) {
+  private String describeOriginalValue(String option) {
     Optional<NodeOption> fact = node.effective().withImageDefaults(option);
     if (fact.flatMap(NodeOption::variable).filter(Variable::isSecret).isPresent()) {
       return "a key of a Secret";
     }
     String raw = fact.map(NodeOption::raw).orElse("");
-    List<Placeholders.Reference> references = Placeholders.in(raw);
+    List<Placeholders.Reference> references = Placeholders.findReferences(raw);
     boolean isReference = references.size() == 1 && references.get(0).text().equals(raw.strip());
     return isReference ? raw : LocalChanges.maskIfSecret(option, raw);
   }

@@ -32,15 +32,16 @@ final class ScramUsers {
    * Adds a listener's SCRAM users: the users from the bundle's format step and the test clients.
    */
   void add(KafkaNode node, ListenerSecurity listener) {
-    for (String mechanism : listener.isSasl() ? listener.supported() : List.<String>of()) {
+    for (String mechanism :
+        listener.isSasl() ? listener.supportedMechanisms() : List.<String>of()) {
       if (mechanism.startsWith("SCRAM-")) {
         Set<String> all = users.computeIfAbsent(mechanism, key -> new LinkedHashSet<>());
-        all.addAll(writtenBy(node).getOrDefault(mechanism, Set.of()));
+        all.addAll(usersInFormatCommand(node).getOrDefault(mechanism, Set.of()));
         boolean isPeers = listener.peersMechanism().filter(mechanism::equals).isPresent();
         // Add the inter-broker user, because brokers need it to authenticate to each other, both
         // locally and in the real cluster.
-        if (isPeers && mayAddMore(node)) {
-          all.add(new Authorization(node.effective()).peer(listener, mechanism));
+        if (isPeers && mayCreateUsersElsewhere(node)) {
+          all.add(new Authorization(node.effective()).peerUserName(listener, mechanism));
         }
         all.add(TestCredentials.CLIENT);
         all.add(TestCredentials.UNAUTHORIZED);
@@ -49,7 +50,7 @@ final class ScramUsers {
   }
 
   /** Returns the SCRAM users in a Kafka node's format command, by mechanism. */
-  private static Map<String, Set<String>> writtenBy(KafkaNode node) {
+  private static Map<String, Set<String>> usersInFormatCommand(KafkaNode node) {
     Map<String, Set<String>> written = new TreeMap<>();
     for (String word : node.format().arguments()) {
       Matcher matcher = ADDED.matcher(word);
@@ -65,7 +66,7 @@ final class ScramUsers {
   /**
    * Returns whether the bundle may create SCRAM users that are not visible in the format command.
    */
-  private boolean mayAddMore(KafkaNode node) {
+  private boolean mayCreateUsersElsewhere(KafkaNode node) {
     FormatCommand format = node.format();
     return format.by() == FormatCommand.By.UNKNOWN
         || format.by() == FormatCommand.By.IMAGE && node.image() == KafkaImage.BITNAMI
@@ -87,15 +88,15 @@ final class ScramUsers {
 
   /** Returns a human-readable list of the added users. */
   String displayName() {
-    return shown(users);
+    return describeUsers(users);
   }
 
   /** Returns a human-readable list of the SCRAM users in a Kafka node's format command. */
   static String describeUsersOf(KafkaNode node) {
-    return shown(writtenBy(node));
+    return describeUsers(usersInFormatCommand(node));
   }
 
-  private static String shown(Map<String, Set<String>> users) {
+  private static String describeUsers(Map<String, Set<String>> users) {
     return users.entrySet().stream()
         .map(entry -> entry.getKey() + " for " + String.join(", ", entry.getValue()))
         .collect(Collectors.joining(" and "));

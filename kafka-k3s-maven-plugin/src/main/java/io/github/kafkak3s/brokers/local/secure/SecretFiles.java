@@ -21,7 +21,7 @@ record SecretFiles(Path path) {
 
   /** Writes a binary file unless it already exists. */
   Path write(String name, byte[] content) throws IOException {
-    PrivateDirectory directory = PrivateDirectory.at(path);
+    PrivateDirectory directory = PrivateDirectory.openOrCreate(path);
     if (!Files.exists(directory.file(name))) {
       directory.create(name, content);
     }
@@ -34,7 +34,7 @@ record SecretFiles(Path path) {
   }
 
   /** Writes a file unless it already exists, and returns a config provider reference to it. */
-  String reference(String name, String content) throws IOException {
+  String writeAndGetReference(String name, String content) throws IOException {
     write(name, content);
     return "${" + PROVIDER + ":" + path + ":" + name + "}";
   }

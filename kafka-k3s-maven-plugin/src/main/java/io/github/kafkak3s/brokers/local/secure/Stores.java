@@ -52,7 +52,7 @@ record Stores(
       throws GeneralSecurityException, IOException {
     for (NodeOption fact : options.all()) {
       Matcher name = OPTION.matcher(fact.name());
-      if (name.matches() && isGiven(fact.name())) {
+      if (name.matches() && isSetToNonEmptyValue(fact.name())) {
         replace(name.group(1), toKafkaName(name.group(2)));
       }
     }
@@ -60,11 +60,11 @@ record Stores(
       String prefix = listener.prefix();
       boolean hasKeys = has(prefix, KEYS + "location") || has(prefix, KEYS + "key");
       if (listener.isTls() && !hasKeys && isByImage) {
-        keyFile(prefix, PEM);
+        writeKeyStore(prefix, PEM);
       }
       boolean hasTrust = has(prefix, TRUST + "location") || has(prefix, TRUST + "certificates");
       if (listener.isTls() && !hasTrust) {
-        trustFile(prefix, PEM);
+        writeTrustStore(prefix, PEM);
       }
     }
   }
@@ -73,27 +73,30 @@ record Stores(
     String name = prefix + "ssl." + option;
     switch (option) {
       case "keystore.key" ->
-        put(name, files.reference("key" + suffix(prefix), keyPem(prefix)), "a test key");
+        put(name, files.writeAndGetReference("key" + suffix(prefix), keyPem(prefix)), "a test key");
       case "keystore.certificate.chain" ->
-        put(name, files.reference("chain.pem", identity.chainPem()), "the certificate of that key");
+        put(
+            name,
+            files.writeAndGetReference("chain.pem", identity.chainPem()),
+            "the certificate of that key");
       case "truststore.certificates" ->
         put(
             name,
-            files.reference("ca.pem", Identity.pem(authority)),
+            files.writeAndGetReference("ca.pem", Identity.toPem(authority)),
             "the certificate of a test CA");
       case "keystore.password", "key.password", "truststore.password" ->
-        put(name, files.reference("password", password), "a test password");
+        put(name, files.writeAndGetReference("password", password), "a test password");
       case "keystore.location" -> {
         if (options.value(CertificateReload.OPTION).equals(Optional.of(CertificateReload.CLASS))) {
           files.write("tls.crt", identity.chainPem());
           files.write("tls.key", keyPem(prefix));
           put(name, files.path().toString(), "a directory with a test key");
         } else {
-          keyFile(prefix, type(prefix + KEYS).equals(PEM) ? PEM : PKCS12);
+          writeKeyStore(prefix, type(prefix + KEYS).equals(PEM) ? PEM : PKCS12);
         }
       }
       case "truststore.location" ->
-        trustFile(prefix, has(prefix, TRUST + "password") ? PKCS12 : PEM);
+        writeTrustStore(prefix, has(prefix, TRUST + "password") ? PKCS12 : PEM);
       default -> {
         // Nothing to do for the store type, because it is replaced together with the store
         // location.
@@ -101,21 +104,24 @@ record Stores(
     }
   }
 
-  private void keyFile(String prefix, String type) throws GeneralSecurityException, IOException {
+  private void writeKeyStore(String prefix, String type)
+      throws GeneralSecurityException, IOException {
     Path file = type.equals(PEM)
         ? files.write("keystore" + suffix(prefix), keyPem(prefix) + identity.chainPem())
-        : files.write("keystore.p12", identity.store(password));
-    location(prefix + KEYS, type, file, "a " + type + " file with a test key");
+        : files.write("keystore.p12", identity.toPkcs12Keystore(password));
+    setStoreLocation(prefix + KEYS, type, file, "a " + type + " file with a test key");
   }
 
-  private void trustFile(String prefix, String type) throws GeneralSecurityException, IOException {
+  private void writeTrustStore(String prefix, String type)
+      throws GeneralSecurityException, IOException {
     Path file = type.equals(PEM)
-        ? files.write("ca.pem", Identity.pem(authority))
+        ? files.write("ca.pem", Identity.toPem(authority))
         : files.write("truststore.p12", Identity.trustStore(authority, password));
-    location(prefix + TRUST, type, file, "a " + type + " file with the certificate of a test CA");
+    setStoreLocation(
+        prefix + TRUST, type, file, "a " + type + " file with the certificate of a test CA");
   }
 
-  private void location(String store, String type, Path file, String to) {
+  private void setStoreLocation(String store, String type, Path file, String to) {
     if (!type(store).equals(type)) {
       put(store + "type", type, type);
     }
@@ -142,7 +148,7 @@ record Stores(
   private boolean has(String prefix, String option) {
     return options.all().stream()
         .map(NodeOption::name)
-        .filter(this::isGiven)
+        .filter(this::isSetToNonEmptyValue)
         .map(Stores::toKafkaName)
         .anyMatch(name -> name.equals(option) || name.equals(prefix + option));
   }
@@ -152,7 +158,7 @@ record Stores(
     return option.replace("filename", "location").replace("credentials", "password");
   }
 
-  private boolean isGiven(String option) {
+  private boolean isSetToNonEmptyValue(String option) {
     return options
         .withImageDefaults(option)
         .filter(fact -> !fact.value().equals(Optional.of("")))

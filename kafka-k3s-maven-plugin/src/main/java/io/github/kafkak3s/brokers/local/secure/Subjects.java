@@ -28,7 +28,7 @@ record Subjects(ManifestModel bundle) {
    * @param superUsers the super user names; empty if no authorizer is configured
    */
   Subject of(KafkaNode node, List<ListenerSecurity> listeners, List<String> superUsers) {
-    Optional<Subject> written = written(node);
+    Optional<Subject> written = subjectFromCertificateResource(node);
     if (written.isPresent()) {
       return written.get();
     }
@@ -38,7 +38,7 @@ record Subjects(ManifestModel bundle) {
         .filter(ListenerSecurity::acceptsClientCertificate)
         .findFirst();
     if (peers.isPresent()) {
-      PrincipalRules rules = peers.get().rules();
+      PrincipalRules rules = peers.get().principalMappingRules();
       for (String user : superUsers) {
         Optional<X500Principal> subject = rules.subjectOf(user);
         if (subject.isPresent()) {
@@ -57,9 +57,9 @@ record Subjects(ManifestModel bundle) {
         new X500Principal("CN=" + Authorization.BROKER), "assumed: nothing depends on it");
   }
 
-  private Optional<Subject> written(KafkaNode node) {
+  private Optional<Subject> subjectFromCertificateResource(KafkaNode node) {
     return NodeCertificates.of(bundle, node).stream()
-        .flatMap(object -> NodeCertificates.subject(object)
+        .flatMap(object -> NodeCertificates.parseSubject(object)
             .map(name -> new Subject(name, "the subject of " + object.displayName()))
             .stream())
         .findFirst();

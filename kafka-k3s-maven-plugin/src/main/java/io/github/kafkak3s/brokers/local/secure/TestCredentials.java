@@ -106,16 +106,16 @@ public final class TestCredentials implements AutoCloseable {
   private static void rejectUnsupportedSecurity(KafkaNode node, ListenerSecurity listener)
       throws LocalException {
     Optional<String> peers = listener.peersMechanism();
-    if (peers.isPresent() && !listener.supported().contains(peers.get())) {
+    if (peers.isPresent() && !listener.supportedMechanisms().contains(peers.get())) {
       boolean isAccepted = listener.mechanisms().contains(peers.get());
       throw new LocalException(
-          listener.peersPlace() + ": nodes authenticate to each other at listener "
+          listener.peerMechanismLocation() + ": nodes authenticate to each other at listener "
               + listener.name() + " of pod " + node.podName() + " by " + peers.get()
               + (isAccepted
                   ? ", for which there are no test credentials. Use an environment whose nodes use"
                       + " SSL, PLAIN or SCRAM."
                   : ", but it accepts only " + String.join(", ", listener.mechanisms())
-                      + ", so Kafka exits. Set " + listener.peersOption()
+                      + ", so Kafka exits. Set " + listener.peerMechanismProperty()
                       + " to a mechanism of sasl.enabled.mechanisms."));
     }
     for (String option : CLASSES) {
@@ -151,11 +151,11 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /** Describes each listener that has SASL mechanisms that cannot be tested locally. */
-  public List<String> leftOut() {
+  public List<String> describeUnsupportedMechanisms() {
     List<String> sentences = new ArrayList<>();
     for (ListenerSecurity listener : forClients.values()) {
       List<String> missing = new ArrayList<>(listener.isSasl() ? listener.mechanisms() : List.of());
-      missing.removeAll(listener.supported());
+      missing.removeAll(listener.supportedMechanisms());
       if (!missing.isEmpty()) {
         sentences.add("listener " + listener.name() + ": there are no test credentials for "
             + String.join(" and ", missing)
@@ -181,11 +181,11 @@ public final class TestCredentials implements AutoCloseable {
     ReplacedOptions replaced = new ReplacedOptions(node, replacements);
     SecretFiles files = new SecretFiles(directory);
     written.add(files);
-    return writing(files, () -> {
+    return writeSecrets(files, () -> {
       Options options = node.effective();
       Optional<X500Principal> subject = Optional.empty();
       if (Stores.areNeeded(options, listeners)) {
-        Identity identity = certify(node, listeners, names, addresses);
+        Identity identity = issueNodeCertificate(node, listeners, names, addresses);
         subject = Optional.of(identity.chain().get(0).getSubjectX500Principal());
         String password = password("the stores of " + node.podName());
         // Bitnami's image generates its own TLS properties and files.
@@ -211,7 +211,7 @@ public final class TestCredentials implements AutoCloseable {
     T run() throws IOException, GeneralSecurityException, LocalException;
   }
 
-  private static <T> T writing(SecretFiles files, Writing<T> writing) throws LocalException {
+  private static <T> T writeSecrets(SecretFiles files, Writing<T> writing) throws LocalException {
     try {
       return writing.run();
     } catch (IOException | GeneralSecurityException e) {
@@ -228,7 +228,7 @@ public final class TestCredentials implements AutoCloseable {
 
   private Authority authority() throws GeneralSecurityException {
     if (authority == null) {
-      authority = Authority.ofTests(
+      authority = Authority.createForTests(
           nodes.stream().anyMatch(TestCredentials::needsRsa) ? KeyKind.RSA : KeyKind.EC);
     }
     return authority;
@@ -247,15 +247,15 @@ public final class TestCredentials implements AutoCloseable {
                 .allMatch(suite -> suite.contains("_WITH_") && !suite.contains("_ECDSA_")));
   }
 
-  private Identity certify(
+  private Identity issueNodeCertificate(
       KafkaNode node,
       List<ListenerSecurity> listeners,
       Collection<String> names,
       Collection<String> addresses)
       throws GeneralSecurityException {
     Authorization access = new Authorization(node.effective());
-    Subjects.Subject subject =
-        subjects.of(node, listeners, access.isRestricted() ? access.peers() : List.of());
+    Subjects.Subject subject = subjects.of(
+        node, listeners, access.isRestricted() ? access.authorizedPeerNames() : List.of());
     String name = subject.name().getName();
     replacements.add(
         node.podName(),
@@ -271,7 +271,7 @@ public final class TestCredentials implements AutoCloseable {
   private void replaceJaasConfigs(
       KafkaNode node, ListenerSecurity listener, ReplacedOptions replaced, SecretFiles files)
       throws IOException {
-    List<String> supported = listener.supported();
+    List<String> supported = listener.supportedMechanisms();
     if (!supported.equals(listener.mechanisms())) {
       String enabled = String.join(",", supported);
       replaced.put(
@@ -286,7 +286,7 @@ public final class TestCredentials implements AutoCloseable {
       // Only write a JAAS config if the bundle has one, as a property or a file. Otherwise Kafka
       // must fail to start locally, as it would in the real cluster.
       if (isWritten || mayHaveJaasFile(node)) {
-        LoginModules jaas = jaas(listener, mechanism);
+        LoginModules jaas = buildLoginModules(listener, mechanism);
         Set<String> users = new LinkedHashSet<>(jaas.users());
         jaas.username().ifPresent(users::add);
         Map<String, String> references = new LinkedHashMap<>();
@@ -294,11 +294,11 @@ public final class TestCredentials implements AutoCloseable {
           String password = password(user);
           // Number the files, because a user name may not be a valid file name.
           int number = List.copyOf(passwords.keySet()).indexOf(user);
-          references.put(user, files.reference("password-" + number, password));
+          references.put(user, files.writeAndGetReference("password-" + number, password));
         }
         replaced.put(
             listener.jaasOption(mechanism),
-            jaas.text(mechanism, references::get),
+            jaas.toJaasConfig(mechanism, references::get),
             users.isEmpty()
                 ? "the login module alone"
                 : "test passwords for " + String.join(", ", users),
@@ -314,12 +314,12 @@ public final class TestCredentials implements AutoCloseable {
     }
   }
 
-  private static LoginModules jaas(ListenerSecurity listener, String mechanism) {
-    LoginModules written = listener.jaas(mechanism);
+  private static LoginModules buildLoginModules(ListenerSecurity listener, String mechanism) {
+    LoginModules written = listener.parseJaasUsers(mechanism);
     Optional<String> username = listener
         .peersMechanism()
         .filter(mechanism::equals)
-        .map(peers -> new Authorization(listener.options()).peer(listener, peers));
+        .map(peers -> new Authorization(listener.options()).peerUserName(listener, peers));
     Set<String> users = new LinkedHashSet<>();
     if (mechanism.equals("PLAIN")) {
       users.addAll(written.users());
@@ -358,7 +358,7 @@ public final class TestCredentials implements AutoCloseable {
       // Write one argument per line, which is the file format of argparse4j, the argument parser of
       // Kafka's tools.
       String text = String.join("\n", added) + "\n";
-      all.add("@" + writing(clientFiles, () -> clientFiles.write("format.args", text)));
+      all.add("@" + writeSecrets(clientFiles, () -> clientFiles.write("format.args", text)));
       replacements.add(
           node.podName(),
           "--add-scram",
@@ -376,9 +376,10 @@ public final class TestCredentials implements AutoCloseable {
    * @param bootstrap the bootstrap servers, as {@code host:port,…}
    */
   public Path clientProperties(String listener, String bootstrap) throws LocalException {
-    return writing(
+    return writeSecrets(
         clientFiles,
-        () -> clients(clientFiles).accepted(forClients(listener).orElseThrow(), CLIENT, bootstrap));
+        () -> clients(clientFiles)
+            .writeValidClientConfig(forClients(listener).orElseThrow(), CLIENT, bootstrap));
   }
 
   /**
@@ -390,7 +391,7 @@ public final class TestCredentials implements AutoCloseable {
     return forClients(listener)
         .filter(each -> login.equals(BY_CERTIFICATE)
             ? each.acceptsClientCertificate()
-            : each.isSasl() && each.supported().contains(login.toUpperCase(Locale.ROOT)))
+            : each.isSasl() && each.supportedMechanisms().contains(login.toUpperCase(Locale.ROOT)))
         .isPresent();
   }
 
@@ -401,11 +402,12 @@ public final class TestCredentials implements AutoCloseable {
    * @param bootstrap the bootstrap servers, as {@code host:port,…}
    * @return the directory that contains the files
    */
-  public Path users(Iterable<String> users, String listener, String bootstrap)
+  public Path writeUserConfigs(Iterable<String> users, String listener, String bootstrap)
       throws LocalException {
-    return writing(userFiles, () -> {
+    return writeSecrets(userFiles, () -> {
       for (String user : users) {
-        clients(userFiles).declared(forClients(listener).orElseThrow(), user, bootstrap);
+        clients(userFiles)
+            .writeDeclaredUserConfigs(forClients(listener).orElseThrow(), user, bootstrap);
       }
       return userFiles.path();
     });
@@ -413,7 +415,7 @@ public final class TestCredentials implements AutoCloseable {
 
   /** Writes each declared user's password to a file named after the user. Returns the directory. */
   public Path passwords(Iterable<String> users) throws LocalException {
-    return writing(passwordFiles, () -> {
+    return writeSecrets(passwordFiles, () -> {
       for (String user : users) {
         passwordFiles.write(user, password(user));
       }
@@ -427,9 +429,10 @@ public final class TestCredentials implements AutoCloseable {
     if (!isSecured(listener) || isLeftOut(listener)) {
       return List.of();
     }
-    return writing(
+    return writeSecrets(
         clientFiles,
-        () -> clients(clientFiles).refused(forClients(listener).orElseThrow(), bootstrap));
+        () -> clients(clientFiles)
+            .writeRejectedClientConfigs(forClients(listener).orElseThrow(), bootstrap));
   }
 
   private Clients clients(SecretFiles files) throws GeneralSecurityException {

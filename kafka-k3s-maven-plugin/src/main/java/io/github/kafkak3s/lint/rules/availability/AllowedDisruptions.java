@@ -35,8 +35,8 @@ record AllowedDisruptions(
   }
 
   private static Optional<AllowedDisruptions> of(ManifestModel bundle, DisruptionBudget budget) {
-    int pods = budget.pods(bundle.workloads());
-    OptionalInt allowed = budget.evictable(pods);
+    int pods = budget.countSelectedPods(bundle.workloads());
+    OptionalInt allowed = budget.maxEvictablePods(pods);
     if (pods == 0 || allowed.isEmpty()) {
       return Optional.empty();
     }

@@ -35,7 +35,7 @@ final class BackgroundStart {
     }
     List<YamlScalar> words = node.container().commandLine();
     boolean isDirect = node.start().by() == KafkaStart.By.COMMAND
-        && ContainerScript.program(words)
+        && ContainerScript.findProgram(words)
             .filter(word -> word.text().contains("kafka-server-start"))
             .isPresent();
     return isDirect

@@ -132,7 +132,7 @@ public final class BudgetBreaksQuorum implements LintRule {
                     before.isEmpty() ? " at once" : " at once, with the other PodDisruptionBudgets",
                     tolerance.subject(),
                     tolerance.max()))
-        .latent()
+        .markLatent()
         .consequence("two nodes that are drained at the same time stop the cluster")
         .help(
             before.isEmpty()

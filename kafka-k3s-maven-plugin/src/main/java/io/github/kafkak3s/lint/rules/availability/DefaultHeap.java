@@ -32,7 +32,7 @@ public final class DefaultHeap implements TemplateRule {
     RecommendedHeap advised =
         RecommendedHeap.of(node, reporter.bundle().context().isGenerated());
     checkRejectedOptions(node, reporter);
-    limit(node)
+    memoryLimit(node)
         .filter(limit -> limit.amount().signum() > 0 && limit.mebibytes() == 0)
         .ifPresent(limit -> reportLimitBelowOneMebibyte(node, reporter));
     if (!node.image().hasJava()) {
@@ -68,7 +68,7 @@ public final class DefaultHeap implements TemplateRule {
   }
 
   private static void checkRejectedOptions(KafkaNode node, Reporter reporter) {
-    int java = node.image().java(node.container().image().tag().orElse("latest"));
+    int java = node.image().oldestJavaVersion(node.container().image().tag().orElse("latest"));
     for (String name : RemovedJvmOptions.VARIABLES) {
       Optional<Variable> variable = node.environment().get(name);
       Optional<String> option =
@@ -85,7 +85,7 @@ public final class DefaultHeap implements TemplateRule {
       } else if (!name.equals(HEAP) && node.image().isKnown() && node.image().hasJava()) {
         variable
             .flatMap(Variable::value)
-            .flatMap(InvalidHeapOptions::malformed)
+            .flatMap(InvalidHeapOptions::findMalformedOption)
             .ifPresent(fault -> reporter
                 .at(variable.get().valuePlace(), name + ": " + fault)
                 .severity(Severity.ERROR)
@@ -96,11 +96,11 @@ public final class DefaultHeap implements TemplateRule {
   }
 
   private static void checkDefaultHeap(KafkaNode node, RecommendedHeap advised, Reporter reporter) {
-    long limit = limit(node).map(Quantity::mebibytes).orElse(0L);
-    if (limit > 0 && !advised.isTight(DEFAULT_MEBIBYTES, limit)) {
+    long limit = memoryLimit(node).map(Quantity::mebibytes).orElse(0L);
+    if (limit > 0 && !advised.leavesTooLittlePageCache(DEFAULT_MEBIBYTES, limit)) {
       return;
     }
-    boolean isKilled = limit > 0 && advised.isKilled(DEFAULT_MEBIBYTES, limit);
+    boolean isKilled = limit > 0 && advised.isOomKilled(DEFAULT_MEBIBYTES, limit);
     Reporter.FindingBuilder report = reporter
         .at(
             node.container().envPlace(),
@@ -128,7 +128,7 @@ public final class DefaultHeap implements TemplateRule {
     if (advised.isKilledAtStart(limit)) {
       report.severity(Severity.ERROR).consequence("the kernel kills Kafka at startup (OOMKilled)");
     } else {
-      report.latent().impact(Impact.DEGRADED).consequence(KILLED);
+      report.markLatent().impact(Impact.DEGRADED).consequence(KILLED);
     }
   }
 
@@ -141,8 +141,8 @@ public final class DefaultHeap implements TemplateRule {
           .at(heap.valuePlace(), "%s: %s".formatted(HEAP, fault.get()))
           .severity(Severity.ERROR)
           .consequence(REJECTED)
-          .help(
-              advice(node, advised) + "; use the units k, m or g, and no quotes inside the value");
+          .help(heapHelp(node, advised)
+              + "; use the units k, m or g, and no quotes inside the value");
       return;
     }
     OptionalLong size = HeapSize.explicitSize(options);
@@ -159,7 +159,7 @@ public final class DefaultHeap implements TemplateRule {
           .at(heap.valuePlace(), "the maximum heap in %s is less than 2 MiB".formatted(HEAP))
           .severity(Severity.ERROR)
           .consequence(REJECTED)
-          .help(advice(node, advised) + "; a number without a unit means bytes");
+          .help(heapHelp(node, advised) + "; a number without a unit means bytes");
       return false;
     }
     Optional<Long> buffer = RecommendedHeap.buffer(node);
@@ -172,7 +172,7 @@ public final class DefaultHeap implements TemplateRule {
                   + " (log.cleaner.dedupe.buffer.size)")
           .severity(Severity.ERROR)
           .consequence("the broker exits at startup: OutOfMemoryError")
-          .help(advice(node, advised));
+          .help(heapHelp(node, advised));
       return false;
     }
     return true;
@@ -180,25 +180,25 @@ public final class DefaultHeap implements TemplateRule {
 
   private static void checkSize(
       KafkaNode node, Place place, String options, RecommendedHeap advised, Reporter reporter) {
-    Optional<Quantity> limit = limit(node);
+    Optional<Quantity> limit = memoryLimit(node);
     OptionalLong largest = limit.isEmpty()
         ? OptionalLong.empty()
-        : HeapSize.mebibytes(options, limit.get().mebibytes());
+        : HeapSize.maxHeapMebibytes(options, limit.get().mebibytes());
     if (largest.isEmpty()) {
       return;
     }
     long heap = largest.getAsLong();
     long memory = limit.get().mebibytes();
-    String shown = limit.get().canonical();
+    String shown = limit.get().toCanonicalForm();
     String leaves = "the heap of %sm leaves %s MiB of the memory limit of %s"
         .formatted(heap, memory - heap, shown);
-    if (heap >= memory || advised.isKilled(heap, memory)) {
+    if (heap >= memory || advised.isOomKilled(heap, memory)) {
       String message = heap >= memory
           ? "the heap of %sm does not fit into the memory limit of %s".formatted(heap, shown)
           : leaves + ", but the JVM needs %s MiB outside the heap".formatted(advised.overhead());
       addOomKillConsequence(
           reporter.at(place, message).help(advised.help(memory)), memory, advised);
-    } else if (advised.isTight(heap, memory)) {
+    } else if (advised.leavesTooLittlePageCache(heap, memory)) {
       reporter
           .at(place, leaves)
           .impact(Impact.IN_PRODUCTION)
@@ -207,11 +207,11 @@ public final class DefaultHeap implements TemplateRule {
     }
   }
 
-  private static String advice(KafkaNode node, RecommendedHeap advised) {
-    return advised.help(limit(node).map(Quantity::mebibytes).orElse(0L));
+  private static String heapHelp(KafkaNode node, RecommendedHeap advised) {
+    return advised.help(memoryLimit(node).map(Quantity::mebibytes).orElse(0L));
   }
 
-  private static Optional<Quantity> limit(KafkaNode node) {
+  private static Optional<Quantity> memoryLimit(KafkaNode node) {
     return Quantity.parse(node.container().node().textAt("resources", "limits", "memory"));
   }
 }

@@ -27,7 +27,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
         .filter(directory ->
             reporter.bundle().storageClass(directory.storageClass()).isNodeLocal())
         .findFirst();
-    Optional<YamlMap> toleration = toleration(workload);
+    Optional<YamlMap> toleration = findUnreachableToleration(workload);
     boolean isEvicted = toleration.map(each -> each.at(SECONDS) != null).orElse(true);
     if (local.isPresent() && isEvicted && !workload.object().is("DaemonSet")) {
       report(reporter, workload, local.get(), toleration);
@@ -59,7 +59,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
   }
 
   /** Returns the pod template's toleration for the unreachable-node taint. */
-  private static Optional<YamlMap> toleration(Workload workload) {
+  private static Optional<YamlMap> findUnreachableToleration(Workload workload) {
     for (YamlNode each : workload.podSpec().itemsAt("tolerations")) {
       String effect = each.textAt("effect");
       String key = each.textAt("key");

@@ -32,15 +32,16 @@ public final class ExecProbeStartsJvm implements TemplateRule {
     for (Probe probe : Probe.all(node.container())) {
       if (!node.image().hasJava()
           || probe.field().equals("readinessProbe") && InSyncProbe.isUsedBy(node)) {
-        continue; // Skip the in-sync readiness probe, which runs a Kafka tool only until the replicas are in sync.
+        continue; // Skip the in-sync readiness probe, which runs a Kafka tool only until the
+        // replicas are in sync.
       }
       for (YamlScalar word : probe.command()) {
         if (word.text().matches(SEARCH_PROGRAM)) {
           break;
         }
         // The argument may be the path of a script in the bundle.
-        Optional<String> tool =
-            tool(word.text() + " " + String.join("\n", RequestedAddress.script(node, word.text())));
+        Optional<String> tool = findJvmProgram(word.text() + " "
+            + String.join("\n", RequestedAddress.readScriptLines(node, word.text())));
         if (tool.isPresent()) {
           report(reporter, node, probe, word.place(), tool.get());
           break;
@@ -50,7 +51,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
   }
 
   /** Returns the first program in a command that starts a JVM. */
-  static Optional<String> tool(String text) {
+  static Optional<String> findJvmProgram(String text) {
     for (String word : text.replaceAll("(?<![\\w.-])" + SEARCH_PROGRAM + " [^;&|(`\\n]*", "")
         .split("[\\s;&|()\"'`]+")) {
       String name = word.substring(word.lastIndexOf('/') + 1);
@@ -63,7 +64,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
 
   private static void report(
       Reporter reporter, KafkaNode node, Probe probe, Place place, String tool) {
-    int timeout = probe.number("timeoutSeconds");
+    int timeout = probe.numericField("timeoutSeconds");
     boolean isTooShort = timeout <= 1;
     if (!isTooShort && probe.field().equals("startupProbe")) {
       return; // Do not report a startup probe, because it runs only until the pod has started.
@@ -75,7 +76,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
                 .formatted(
                     probe.field(),
                     tool,
-                    probe.number("periodSeconds"),
+                    probe.numericField("periodSeconds"),
                     isTooShort ? ", with a timeout of 1 s" : ""))
         .consequence(
             isTooShort
@@ -91,7 +92,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
                         : ""))
         .help("use a tcpSocket probe on the port of the broker's listener");
     if (isTooShort) {
-      report.latent();
+      report.markLatent();
     }
   }
 }

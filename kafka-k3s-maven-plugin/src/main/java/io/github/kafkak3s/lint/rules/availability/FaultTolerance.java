@@ -35,11 +35,11 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
     List<KafkaNode> brokers = cluster.brokers();
     if (brokers.size() > 1) {
       Options options = brokers.get(0).declared();
-      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofDefault(options);
+      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(options);
       if (ofDefault.isPresent()) {
         addTopics(brokers, ofDefault.get(), known);
       }
-      for (ReplicaCounts counts : ReplicaCounts.ofInternal(options)) {
+      for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(options)) {
         addTopics(brokers, counts, known);
       }
     }

@@ -18,7 +18,7 @@ final class HeapSize {
    * @param options the options, separated by spaces
    * @param memory the memory limit of the container in MiB, for percentages
    */
-  static OptionalLong mebibytes(String options, long memory) {
+  static OptionalLong maxHeapMebibytes(String options, long memory) {
     OptionalLong size = explicitSize(options);
     if (size.isPresent()) {
       return size;
@@ -50,7 +50,7 @@ final class HeapSize {
     for (String option : options.split(" ")) {
       for (String start : names) {
         if (option.startsWith(start)) {
-          size = size(option.substring(start.length()));
+          size = parseSize(option.substring(start.length()));
         }
       }
     }
@@ -58,7 +58,7 @@ final class HeapSize {
   }
 
   /** Parses a size in bytes, with an optional k, m, g or t suffix, and converts it to MiB. */
-  private static OptionalLong size(String text) {
+  private static OptionalLong parseSize(String text) {
     int last = text.length() - 1;
     int unit = last < 0 ? -1 : "kmgt".indexOf(Character.toLowerCase(text.charAt(last)));
     String digits = unit < 0 ? text : text.substring(0, last);
@@ -81,6 +81,6 @@ final class HeapSize {
   }
 
   private static boolean isNumber(String digits) {
-    return !digits.isEmpty() && digits.length() <= MAX_DIGITS && Digits.only(digits);
+    return !digits.isEmpty() && digits.length() <= MAX_DIGITS && Digits.containsOnlyDigits(digits);
   }
 }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param address the address it waits for, such as {@code kafka:9092}
  * @param place the source location of the waiting command
  */
-record InitDeadlock(String container, String address, Place place) {
+record InitDeadlock(String container, String awaitedAddress, Place place) {
   private static final Pattern PROGRAM = Pattern.compile("nc|ncat|netcat");
   private static final Pattern LOOP =
       Pattern.compile("\\b(?:until|while\\s+!)\\s+(?:nc|ncat|netcat)\\s");
@@ -56,10 +56,10 @@ record InitDeadlock(String container, String address, Place place) {
   private static Optional<InitDeadlock> of(ManifestModel bundle, KafkaNode node) {
     for (ContainerRun run : node.runs()) {
       for (int i = 0; run.isInit() && i < run.runs().size(); i++) {
-        String script = run.scripts().get(i).text().shown("");
+        String script = run.scripts().get(i).text().renderWithPlaceholder("");
         if (LOOP.matcher(script).find() && !MAY_END.matcher(script).find()) {
           for (Command command : run.runs().get(i).commands()) {
-            Optional<String> address = address(command)
+            Optional<String> address = awaitedAddress(command)
                 .filter(each ->
                     resolvesToOwnWorkload(bundle, node, each.substring(0, each.indexOf(':'))));
             if (address.isPresent()) {
@@ -77,7 +77,7 @@ record InitDeadlock(String container, String address, Place place) {
    * Returns the address that an {@code nc} command tests, if the command runs on every path through
    * the script.
    */
-  private static Optional<String> address(Command command) {
+  private static Optional<String> awaitedAddress(Command command) {
     List<ShellText> arguments = command.arguments();
     int last = arguments.size() - 1;
     if (last < 1
@@ -86,9 +86,9 @@ record InitDeadlock(String container, String address, Place place) {
         || !PROGRAM.matcher(command.name()).matches()) {
       return Optional.empty();
     }
-    String host = arguments.get(last - 1).known().orElse("");
-    String port = arguments.get(last).known().orElse("");
-    return host.isEmpty() || host.startsWith("-") || Ports.number(port) == 0
+    String host = arguments.get(last - 1).valueIfKnown().orElse("");
+    String port = arguments.get(last).valueIfKnown().orElse("");
+    return host.isEmpty() || host.startsWith("-") || Ports.parsePort(port) == 0
         ? Optional.empty()
         : Optional.of(host + ":" + port);
   }

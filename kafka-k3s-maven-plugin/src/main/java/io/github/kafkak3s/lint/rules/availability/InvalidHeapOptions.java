@@ -23,7 +23,7 @@ final class InvalidHeapOptions {
   private InvalidHeapOptions() {}
 
   /** Returns an error message for the first size or percentage that Java cannot parse. */
-  static Optional<String> malformed(String options) {
+  static Optional<String> findMalformedOption(String options) {
     for (String word : options.strip().split("\\s+")) {
       Matcher size = SIZE.matcher(word);
       if (size.matches() && !AMOUNT.matcher(size.group(1)).matches()) {
@@ -40,8 +40,8 @@ final class InvalidHeapOptions {
   static Optional<String> of(String options) {
     String before = "";
     for (String word : options.strip().split("\\s+")) {
-      if (malformed(word).isPresent()) {
-        return malformed(word);
+      if (findMalformedOption(word).isPresent()) {
+        return findMalformedOption(word);
       }
       // Options such as --add-opens and -cp take their value as a separate argument.
       boolean isOfOption = before.startsWith("--") || before.equals("-cp") || before.equals("-p");

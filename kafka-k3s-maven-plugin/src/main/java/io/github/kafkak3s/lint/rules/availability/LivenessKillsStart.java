@@ -45,8 +45,9 @@ public final class LivenessKillsStart implements TemplateRule {
     }
     Optional<Long> timeout = node.declared().number("initial.broker.registration.timeout.ms");
     long budget = first.get().budgetSeconds()
-        + early.map(probe -> probe.number("initialDelaySeconds")).orElse(0);
-    String help = help(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, secondsToRead(node)));
+        + early.map(probe -> probe.numericField("initialDelaySeconds")).orElse(0);
+    String help =
+        help(first.get(), Math.max(timeout.orElse(0L) / 1000 + 1, estimateRecoverySeconds(node)));
     // Skip a single combined broker and controller, because it does not wait for other quorum
     // voters.
     if (timeout.isPresent()
@@ -59,7 +60,7 @@ public final class LivenessKillsStart implements TemplateRule {
               "the %s probe kills a broker after %s s, but it may wait %s s for the quorum"
                   .formatted(
                       startup.isPresent() ? "startup" : "liveness", budget, timeout.get() / 1000))
-          .latent()
+          .markLatent()
           .consequence("a broker opens its port only after the quorum has formed and its logs are "
               + "recovered: killed before that, it restarts forever")
           .help(help)
@@ -76,7 +77,8 @@ public final class LivenessKillsStart implements TemplateRule {
   private static void checkRecoveryTime(
       KafkaNode node, Probe probe, long budget, String help, Reporter reporter) {
     boolean isLiveness = probe.field().equals("livenessProbe");
-    long needed = Math.max(isLiveness ? MIN_SECONDS : MIN_STARTUP_SECONDS, secondsToRead(node));
+    long needed =
+        Math.max(isLiveness ? MIN_SECONDS : MIN_STARTUP_SECONDS, estimateRecoverySeconds(node));
     if (budget >= needed) {
       return;
     }
@@ -110,7 +112,7 @@ public final class LivenessKillsStart implements TemplateRule {
   /** Returns help text with the probe settings that allow at least the given startup time. */
   private static String help(Probe probe, long seconds) {
     boolean isStartup = probe.field().equals("startupProbe");
-    long period = isStartup ? Math.max(1, probe.number("periodSeconds")) : 10;
+    long period = isStartup ? Math.max(1, probe.numericField("periodSeconds")) : 10;
     long threshold = (Math.max(ADVISED_SECONDS, seconds) + period - 1) / period + 1;
     return isStartup
         ? "set failureThreshold: %s in the startupProbe".formatted(threshold)
@@ -122,7 +124,7 @@ public final class LivenessKillsStart implements TemplateRule {
    * Returns the seconds needed to read the active segments of as many partitions as fit on the
    * disk, or 0 if partitions have no size limit.
    */
-  private static long secondsToRead(KafkaNode node) {
+  private static long estimateRecoverySeconds(KafkaNode node) {
     long retention = node.declared().number("log.retention.bytes").orElse(-1L);
     long segment = node.declared().number("log.segment.bytes").orElse(0L);
     long longest = 0;

@@ -44,7 +44,7 @@ public final class NoDisruptionBudget implements ClusterRule {
                   .formatted(
                       first.replicas() == 1 ? "the pod" : "the %s pods".formatted(first.replicas()),
                       object.displayName()))
-          .latent()
+          .markLatent()
           .consequence((requireSeparateNodes(cluster, uncovered)
                   ? "drains of several nodes at the same time evict their pods together: "
                   : "kubectl drain can evict several pods at once: ")

@@ -41,14 +41,14 @@ public final class NoExec implements TemplateRule {
       boolean isPiped = command.manner() == Command.Manner.PIPED;
       if (command.manner() != Command.Manner.EXEC
           && !BackgroundStart.hasDaemonFlag(command)
-          && !script.text().shown("").contains("trap ")
+          && !script.text().renderWithPlaceholder("").contains("trap ")
           && !(isReplaced && !isPiped && command.isLast() && isLast(script, command))) {
         reporter
             .at(
                 command.place(),
                 "the start script runs %s %s"
                     .formatted(
-                        Texts.shown(command.words().get(0).text().toString()),
+                        Texts.shortenForDisplay(command.words().get(0).text().toString()),
                         isPiped ? "in a pipeline" : "without exec"))
             .consequence(
                 "the shell does not forward SIGTERM to Kafka: the kubelet kills it after the grace period"
@@ -70,17 +70,17 @@ public final class NoExec implements TemplateRule {
    */
   private static boolean execsLastCommand(Container container, LocatedText script) {
     List<YamlScalar> words = container.commandLine();
-    Optional<Invocation> call = ContainerScript.invocation(words).filter(Invocation::isInline);
-    if (call.isEmpty() || call.get().script() >= words.size()) {
+    Optional<Invocation> call = ContainerScript.parseInvocation(words).filter(Invocation::isInline);
+    if (call.isEmpty() || call.get().scriptIndex() >= words.size()) {
       return false;
     }
-    YamlScalar word = words.get(call.get().script());
+    YamlScalar word = words.get(call.get().scriptIndex());
     if (!word.place().equals(script.place()) && !word.placeOfLine(1).equals(script.place())) {
       return false;
     }
     String path = words.get(call.get().program()).text();
     String shell = path.substring(path.lastIndexOf('/') + 1);
-    String text = script.text().shown("");
+    String text = script.text().renderWithPlaceholder("");
     String end = text.substring(text.lastIndexOf('\n') + 1).strip();
     return switch (shell.equals("sh") ? container.image().shell() : shell) {
       case "ash" -> !end.isEmpty() && !end.startsWith("#");
@@ -91,8 +91,9 @@ public final class NoExec implements TemplateRule {
 
   /** Returns whether a command is the last command of a script. */
   static boolean isLast(LocatedText script, Command command) {
-    List<String> lines =
-        script.text().lines().stream().map(line -> line.shown("").strip()).toList();
+    List<String> lines = script.text().lines().stream()
+        .map(line -> line.renderWithPlaceholder("").strip())
+        .toList();
     for (int i = lines.size() - 1; i >= 0; i--) {
       if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
         int from = i;
@@ -109,7 +110,7 @@ public final class NoExec implements TemplateRule {
 
   /** Returns whether an init program or a preStop hook stops Kafka. */
   private static boolean forwardsSignals(Container container) {
-    return ContainerScript.invocation(container.commandLine())
+    return ContainerScript.parseInvocation(container.commandLine())
             .filter(Invocation::signalsGroup)
             .isPresent()
         || container.node().textsAt("lifecycle", "preStop", "exec", "command").stream()

@@ -24,15 +24,15 @@ public final class NoResources implements TemplateRule {
     // Init containers are skipped, because they have exited by the time Kafka runs.
     List<String> unlimited = new ArrayList<>();
     for (Container container : workload.containers()) {
-      if (!has(container.node(), "limits")) {
+      if (!hasMemorySetting(container.node(), "limits")) {
         unlimited.add(container.name());
       }
     }
     boolean isFirst = unlimited.contains(node.container().name())
-        && !has(node.container().node(), "requests")
-        && !has(workload.podSpec(), "requests");
+        && !hasMemorySetting(node.container().node(), "requests")
+        && !hasMemorySetting(workload.podSpec(), "requests");
     if (!unlimited.isEmpty()
-        && !has(workload.podSpec(), "limits")
+        && !hasMemorySetting(workload.podSpec(), "limits")
         && !hasDefaults(workload, reporter.bundle())) {
       reporter
           .at(
@@ -52,7 +52,7 @@ public final class NoResources implements TemplateRule {
     }
   }
 
-  private static boolean has(YamlNode holder, String kind) {
+  private static boolean hasMemorySetting(YamlNode holder, String kind) {
     return !holder.textAt("resources", kind, "memory").isEmpty();
   }
 

@@ -38,7 +38,7 @@ public final class NoSpareNode implements LintRule {
       // If one workload alone has too few nodes, report only that workload.
       List<KafkaNode> tooMany = group.stream()
           .map(List::of)
-          .filter(alone -> pods(alone) > countNodes(alone, nodes))
+          .filter(alone -> countPods(alone) > countNodes(alone, nodes))
           .findFirst()
           .orElse(group);
       check(tooMany, countNodes(tooMany, nodes), bundle, reporter);
@@ -61,7 +61,7 @@ public final class NoSpareNode implements LintRule {
 
   private static void check(
       List<KafkaNode> group, long nodes, ManifestModel bundle, Reporter reporter) {
-    int pods = pods(group);
+    int pods = countPods(group);
     // Report nothing if no Kubernetes node accepts the pods (KK7015 covers that), if a spare node
     // exists, or if there is only one pod.
     if (nodes == 0 || pods < nodes || pods == 1) {
@@ -91,7 +91,7 @@ public final class NoSpareNode implements LintRule {
                     : "add a node");
   }
 
-  private static int pods(List<KafkaNode> group) {
+  private static int countPods(List<KafkaNode> group) {
     return group.stream().mapToInt(node -> node.workload().replicas()).sum();
   }
 

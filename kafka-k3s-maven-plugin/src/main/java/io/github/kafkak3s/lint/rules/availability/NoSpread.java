@@ -90,7 +90,7 @@ public final class NoSpread implements ClusterRule {
       Workload workload = together.get(0).workload();
       reporter
           .at(
-              place(workload),
+              findingLocation(workload),
               "%s of %s %s may run on one node: %s"
                   .formatted(
                       together.size(),
@@ -99,7 +99,7 @@ public final class NoSpread implements ClusterRule {
                       selectsOnlyOtherPods(workload)
                           ? "their anti-affinity or topology spread selects other pods"
                           : "no anti-affinity or topology spread"))
-          .latent()
+          .markLatent()
           .consequence(group.consequence())
           .help(
               together.get(0).pod().equals(together.get(1).pod())
@@ -115,7 +115,7 @@ public final class NoSpread implements ClusterRule {
   private static boolean isPinnedTogether(Group group, List<KafkaNode> nodes, Reporter reporter) {
     Map<Set<String>, List<KafkaNode>> byHosts = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
-      Optional<Set<String>> hosts = hosts(node.workload());
+      Optional<Set<String>> hosts = allowedHosts(node.workload());
       if (hosts.isPresent()) {
         byHosts.computeIfAbsent(hosts.get(), any -> new ArrayList<>()).add(node);
       }
@@ -131,7 +131,7 @@ public final class NoSpread implements ClusterRule {
                 "%s of %s %s have only one node to run on: their pod template allows only %s"
                     .formatted(
                         pods, nodes.size(), group.displayName, String.join(" and ", each.getKey())))
-            .latent()
+            .markLatent()
             .consequence(group.consequence())
             .help(
                 "allow as many nodes as pods in nodeName, nodeSelector and affinity, and separate the pods with podAntiAffinity");
@@ -151,7 +151,7 @@ public final class NoSpread implements ClusterRule {
    * Returns the Kubernetes nodes that a pod template is restricted to, or empty if it has no such
    * restriction.
    */
-  private static Optional<Set<String>> hosts(Workload workload) {
+  private static Optional<Set<String>> allowedHosts(Workload workload) {
     return NoSpareNode.hasRequiredTerm(workload, "podAffinity", workload)
         ? Optional.of(Set.of("the node of the first pod (podAffinity)"))
         : NodeRequirements.of(workload).values(NodeRequirements.HOSTNAME);
@@ -169,7 +169,7 @@ public final class NoSpread implements ClusterRule {
               nodes.get(0).workload().podSpecPlace(),
               "%s of %s %s may run on one node: their PersistentVolumes are on %s"
                   .formatted(bound.pods(), nodes.size(), group.displayName, bound.host()))
-          .latent()
+          .markLatent()
           .related(bound.volume().object().place(), "one of the volumes")
           .consequence(group.consequence())
           .help("put each PersistentVolume on a node of its own: kubernetes.io/hostname in its"
@@ -205,7 +205,7 @@ public final class NoSpread implements ClusterRule {
    * matches its own pod labels.
    */
   private static boolean selectsOnlyOtherPods(Workload workload) {
-    List<PodPlacement.Separation> separations = PodPlacement.separations(workload);
+    List<PodPlacement.Separation> separations = PodPlacement.separationRulesOf(workload);
     return !separations.isEmpty()
         && separations.stream().noneMatch(each -> each.selector().matches(workload.podLabels(0)));
   }
@@ -228,11 +228,11 @@ public final class NoSpread implements ClusterRule {
    * Returns the source location of the term with a wrong topology key or selector, or else the
    * location of the pod template.
    */
-  private static Place place(Workload workload) {
+  private static Place findingLocation(Workload workload) {
     for (YamlNode term : PodPlacement.termsWithMisspeltKey(workload)) {
       return term.at("topologyKey").place();
     }
-    for (PodPlacement.Separation apart : PodPlacement.separations(workload)) {
+    for (PodPlacement.Separation apart : PodPlacement.separationRulesOf(workload)) {
       if (apart.node().at("labelSelector") != null) {
         return apart.node().keyPlaceOf("labelSelector");
       }

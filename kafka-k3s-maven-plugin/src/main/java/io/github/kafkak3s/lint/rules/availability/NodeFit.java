@@ -23,16 +23,16 @@ final class NodeFit {
 
   /** Returns the first requirement that the node does not meet, or empty if the pod may fit. */
   static Optional<UnmetRequirement> of(Workload workload, KubernetesNode host) {
-    return resource(workload, "memory", host.memory(), host)
-        .or(() -> resource(workload, "cpu", host.cpu(), host))
-        .or(() -> labels(workload, host));
+    return findUnmetResourceRequest(workload, "memory", host.memory(), host)
+        .or(() -> findUnmetResourceRequest(workload, "cpu", host.cpu(), host))
+        .or(() -> findUnmetLabelRequirement(workload, host));
   }
 
   /**
    * Returns whether the workload's node selector and affinity match a node. Resources are ignored.
    */
   static boolean mayBePlaced(Workload workload, KubernetesNode host) {
-    return labels(workload, host).isEmpty();
+    return findUnmetLabelRequirement(workload, host).isEmpty();
   }
 
   /**
@@ -44,7 +44,7 @@ final class NodeFit {
         .anyMatch(each -> !each.textAt("key").startsWith("node.kubernetes.io/"));
   }
 
-  private static Optional<UnmetRequirement> resource(
+  private static Optional<UnmetRequirement> findUnmetResourceRequest(
       Workload workload, String resource, Optional<Quantity> size, KubernetesNode host) {
     return PodResources.of(workload, "requests", resource)
         .filter(asked ->
@@ -52,23 +52,25 @@ final class NodeFit {
         .map(asked -> new UnmetRequirement(
             asked.largest(),
             "%s %s"
-                .formatted(new Quantity(asked.amount(), size.get().form()).canonical(), resource),
-            "%s has %s".formatted(host.name(), size.get().canonical())));
+                .formatted(
+                    new Quantity(asked.amount(), size.get().form()).toCanonicalForm(), resource),
+            "%s has %s".formatted(host.name(), size.get().toCanonicalForm())));
   }
 
-  private static Optional<UnmetRequirement> labels(Workload workload, KubernetesNode host) {
+  private static Optional<UnmetRequirement> findUnmetLabelRequirement(
+      Workload workload, KubernetesNode host) {
     return NodeRequirements.of(workload)
-        .firstUnmet(label -> label(host, label))
+        .firstUnmet(label -> labelValue(host, label))
         .map(missed -> new UnmetRequirement(
             missed.node(),
             missed.toString(),
             "%s has %s=%s"
                 .formatted(
-                    host.name(), missed.key(), label(host, missed.label()).orElseThrow())));
+                    host.name(), missed.key(), labelValue(host, missed.label()).orElseThrow())));
   }
 
   /** Returns the value of a node label, or empty if it is unknown. */
-  private static Optional<String> label(KubernetesNode host, String key) {
+  private static Optional<String> labelValue(KubernetesNode host, String key) {
     return switch (key) {
       case NodeRequirements.ARCHITECTURE -> host.architecture();
       case NodeRequirements.SYSTEM -> Optional.of("linux");

@@ -25,8 +25,9 @@ final class NonExecutableScript {
   static Optional<YamlScalar> of(Workload workload, Container container) {
     List<YamlScalar> line = container.commandLine();
     Optional<YamlScalar> program =
-        ContainerScript.invocation(line).map(call -> line.get(call.program()));
-    if (container.words("command").isEmpty() || !program.orElseThrow().text().startsWith("/")) {
+        ContainerScript.parseInvocation(line).map(call -> line.get(call.program()));
+    if (container.commandWords("command").isEmpty()
+        || !program.orElseThrow().text().startsWith("/")) {
       return Optional.empty();
     }
     String path = program.get().text();

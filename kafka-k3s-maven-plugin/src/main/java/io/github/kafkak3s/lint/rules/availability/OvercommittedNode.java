@@ -155,12 +155,12 @@ public final class OvercommittedNode implements LintRule {
       Demand demand, Pods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
     List<Quantity> sizes =
         hosts.stream().map(host -> demand.has.apply(host).orElseThrow()).toList();
-    String size = new Quantity(pods.size().amount(), sizes.get(0).form()).canonical();
+    String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();
     String shown = hosts.size() == 1
-        ? "one node with " + sizes.get(0).canonical()
+        ? "one node with " + sizes.get(0).toCanonicalForm()
         : hosts.size() + " nodes with "
             + String.join(
-                ", ", sizes.stream().map(Quantity::canonical).distinct().toList());
+                ", ", sizes.stream().map(Quantity::toCanonicalForm).distinct().toList());
     reporter
         .at(
             pods.size().largest().place(),

@@ -54,7 +54,7 @@ public final class ParallelRollout implements LintRule {
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
                     .formatted(
                         object.displayName(), number, text, tolerance.subject(), tolerance.max()))
-            .latent()
+            .markLatent()
             .consequence(
                 "every change of the pod template stops the cluster until these pods are ready "
                     + "again")
@@ -67,7 +67,7 @@ public final class ParallelRollout implements LintRule {
   private static void checkPartition(Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
     String text = object.node().textAt("spec", STRATEGY, ROLLING, PARTITION);
-    int number = Digits.number(text, 6);
+    int number = Digits.parseOrMinusOne(text, 6);
     if (number > workload.firstOrdinal()) {
       reporter
           .at(
@@ -75,7 +75,7 @@ public final class ParallelRollout implements LintRule {
               ("the updateStrategy of %s has partition: %s, so pods with an ordinal below %s are "
                       + "not updated")
                   .formatted(object.displayName(), number, number))
-          .latent()
+          .markLatent()
           .consequence(
               "some pods keep the old template, also after a restart: the cluster runs two "
                   + "versions at once")

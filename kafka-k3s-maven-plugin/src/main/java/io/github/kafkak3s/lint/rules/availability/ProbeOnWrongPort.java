@@ -21,16 +21,16 @@ public final class ProbeOnWrongPort implements NodeRule {
   public void check(KafkaNode node, Reporter reporter) {
     for (Probe probe : Probe.all(node.container())) {
       for (String handler : List.of("tcpSocket", "httpGet")) {
-        host(node, probe, handler, reporter);
-        port(node, probe, handler, reporter);
+        checkHost(node, probe, handler, reporter);
+        checkPort(node, probe, handler, reporter);
       }
       if (node.index() == 0) {
-        command(node, probe, reporter);
+        checkExecCommand(node, probe, reporter);
       }
     }
   }
 
-  private static void port(KafkaNode node, Probe probe, String handler, Reporter reporter) {
+  private static void checkPort(KafkaNode node, Probe probe, String handler, Reporter reporter) {
     YamlNode port = probe.node().at(handler, "port");
     if (port == null) {
       return;
@@ -53,7 +53,7 @@ public final class ProbeOnWrongPort implements NodeRule {
    * Checks the addresses that an exec probe connects to. If there are several, one open port is
    * enough, because the command may need only one of them.
    */
-  private static void command(KafkaNode node, Probe probe, Reporter reporter) {
+  private static void checkExecCommand(KafkaNode node, Probe probe, Reporter reporter) {
     List<RequestedAddress> asked = RequestedAddress.of(node, probe);
     for (RequestedAddress address : asked) {
       if (!OpenPorts.neverOpens(node, address.port())) {
@@ -76,7 +76,7 @@ public final class ProbeOnWrongPort implements NodeRule {
    */
   private static void checkProtocol(KafkaNode node, Probe probe, int port, Reporter reporter) {
     String words = String.join(" ", probe.node().textsAt("exec", "command"));
-    Optional<KafkaTool> tool = ExecProbeStartsJvm.tool(words).flatMap(KafkaTool::of);
+    Optional<KafkaTool> tool = ExecProbeStartsJvm.findJvmProgram(words).flatMap(KafkaTool::of);
     Optional<NodeListener> listener = node.listenerAt(port).filter(NodeListener::isSecured);
     if (tool.isPresent() && !words.contains("config") && listener.isPresent()) {
       String fault = "runs %s without a client config file, but port %s requires %s"
@@ -86,7 +86,7 @@ public final class ProbeOnWrongPort implements NodeRule {
     }
   }
 
-  private static void host(KafkaNode node, Probe probe, String handler, Reporter reporter) {
+  private static void checkHost(KafkaNode node, Probe probe, String handler, Reporter reporter) {
     String text = probe.node().textAt(handler, "host");
     if (!text.isEmpty()) {
       reporter
@@ -104,8 +104,8 @@ public final class ProbeOnWrongPort implements NodeRule {
 
   private static void reportClosedPort(
       KafkaNode node, Probe probe, Place place, String asked, Reporter reporter) {
-    String fault =
-        "connects to %s, but Kafka listens on %s".formatted(asked, OpenPorts.displayName(node));
+    String fault = "connects to %s, but Kafka listens on %s"
+        .formatted(asked, OpenPorts.describeListenerPorts(node));
     report(node, probe, place, fault, reporter).help("use the port of one of these listeners");
   }
 

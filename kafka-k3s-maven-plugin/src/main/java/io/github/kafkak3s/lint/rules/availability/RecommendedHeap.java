@@ -68,7 +68,7 @@ record RecommendedHeap(
   }
 
   /** Returns whether the kernel kills the process (OOMKilled) once the heap is in use. */
-  boolean isKilled(long heap, long limit) {
+  boolean isOomKilled(long heap, long limit) {
     return limit - heap < overhead;
   }
 
@@ -81,7 +81,7 @@ record RecommendedHeap(
   }
 
   /** Returns whether a heap leaves too little memory for the page cache. */
-  boolean isTight(long heap, long limit) {
+  boolean leavesTooLittlePageCache(long heap, long limit) {
     return limit - heap < minHeadroom || (limit - heap) * 10 < limit * 4;
   }
 
@@ -92,23 +92,24 @@ record RecommendedHeap(
    */
   String help(long limit) {
     long half = Math.min(limit / 2, MAX_HEAP);
-    if (half >= min && !isTight(half, limit)) {
-      return "set " + heap(half) + (half == limit / 2 ? ", half of the memory limit" : "");
+    if (half >= min && !leavesTooLittlePageCache(half, limit)) {
+      return "set " + formatHeapSetting(half)
+          + (half == limit / 2 ? ", half of the memory limit" : "");
     }
     long enough = Math.max(min, limit == 0 ? 1024 : 0);
-    String memory = size(Math.max(2 * enough, enough + minHeadroom)) + "i";
+    String memory = formatSize(Math.max(2 * enough, enough + minHeadroom)) + "i";
     return "set %s, and %s"
         .formatted(
-            heap(enough),
+            formatHeapSetting(enough),
             isGenerated ? "resources.limits.memory: " + memory : "a memory limit of " + memory);
   }
 
-  private String heap(long mebibytes) {
-    String size = size(mebibytes).toLowerCase(Locale.ROOT);
+  private String formatHeapSetting(long mebibytes) {
+    String size = formatSize(mebibytes).toLowerCase(Locale.ROOT);
     return isGenerated ? "heap: " + size : "KAFKA_HEAP_OPTS: -Xms%s -Xmx%s".formatted(size, size);
   }
 
-  private static String size(long mebibytes) {
+  private static String formatSize(long mebibytes) {
     return mebibytes % 1024 == 0 ? mebibytes / 1024 + "G" : mebibytes + "M";
   }
 }

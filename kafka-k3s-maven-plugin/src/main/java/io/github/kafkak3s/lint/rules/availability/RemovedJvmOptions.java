@@ -18,7 +18,7 @@ final class RemovedJvmOptions {
       """.split(" "));
 
   /** The first Java release that rejects each option. */
-  private static final Map<String, Integer> SINCE = since("""
+  private static final Map<String, Integer> SINCE = parseRemovalTable("""
       9 -Xincgc GCLogFileSize NumberOfGCLogFiles PrintAdaptiveSizePolicy \
       PrintGCApplicationConcurrentTime PrintGCApplicationStoppedTime PrintGCDateStamps \
       PrintGCTimeStamps PrintHeapAtGC PrintReferenceGC PrintTenuringDistribution \
@@ -45,7 +45,7 @@ final class RemovedJvmOptions {
   /**
    * Parses a table in which each Java release number is followed by the options that it removed.
    */
-  private static Map<String, Integer> since(String table) {
+  private static Map<String, Integer> parseRemovalTable(String table) {
     Map<String, Integer> since = new HashMap<>();
     int release = 0;
     for (String word : table.split(" ")) {

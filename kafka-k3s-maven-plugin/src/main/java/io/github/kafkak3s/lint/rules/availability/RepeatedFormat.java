@@ -39,7 +39,7 @@ final class RepeatedFormat {
     }
     for (int i = 0; isKept && i < container.runs().size(); i++) {
       ScriptRun run = container.runs().get(i);
-      String text = container.scripts().get(i).text().shown("");
+      String text = container.scripts().get(i).text().renderWithPlaceholder("");
       boolean mayClear =
           run.commands().stream().anyMatch(command -> CLEARING.contains(command.name()));
       for (Command command : run.commands()) {
@@ -81,8 +81,8 @@ final class RepeatedFormat {
       return false;
     }
     for (int i = 1; i < arguments.size(); i++) {
-      boolean isOfOption = arguments.get(i - 1).shown("").startsWith("-");
-      if (FLAGS.contains(arguments.get(i).shown(""))
+      boolean isOfOption = arguments.get(i - 1).renderWithPlaceholder("").startsWith("-");
+      if (FLAGS.contains(arguments.get(i).renderWithPlaceholder(""))
           || !arguments.get(i).isKnown() && !isOfOption) {
         return false;
       }

@@ -44,7 +44,7 @@ public record RequestedAddress(String host, int port) {
     StringBuilder command = new StringBuilder();
     for (YamlScalar word : probe.command()) {
       command.append(word.text()).append(' ');
-      for (String line : script(node, word.text())) {
+      for (String line : readScriptLines(node, word.text())) {
         command.append(line).append('\n');
       }
     }
@@ -67,19 +67,19 @@ public record RequestedAddress(String host, int port) {
       String pod = Pattern.quote(node.podName()) + "(?:\\.[a-z0-9.-]{1,255})?";
       Matcher matcher = Pattern.compile(ADDRESS.pattern().formatted(pod)).matcher(text);
       while (matcher.find()) {
-        asked.add(new RequestedAddress(matcher.group(1), Ports.number(matcher.group(2))));
+        asked.add(new RequestedAddress(matcher.group(1), Ports.parsePort(matcher.group(2))));
       }
     }
     return List.copyOf(asked);
   }
 
   /** Returns the non-comment lines of the bundle script that is mounted at the given path. */
-  static List<String> script(KafkaNode node, String path) {
+  static List<String> readScriptLines(KafkaNode node, String path) {
     List<String> lines = new ArrayList<>();
     for (ConfigFile file : node.files()) {
       if (file.path().equals(path)) {
         for (ShellText text : file.text().text().lines()) {
-          String line = text.shown(" ").strip();
+          String line = text.renderWithPlaceholder(" ").strip();
           if (!line.startsWith("#")) {
             lines.add(line);
           }

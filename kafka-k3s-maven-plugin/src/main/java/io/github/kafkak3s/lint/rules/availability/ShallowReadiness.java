@@ -19,7 +19,7 @@ public final class ShallowReadiness implements TemplateRule {
     K8sObject object = node.workload().object();
     Optional<Probe> readiness = Probe.of(node.container(), "readinessProbe");
     boolean isAlone =
-        reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingle).isPresent();
+        reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingleNode).isPresent();
     if (isAlone) {
       if (readiness.isEmpty()) {
         reporter

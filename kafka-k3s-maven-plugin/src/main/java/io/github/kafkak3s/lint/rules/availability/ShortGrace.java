@@ -18,7 +18,7 @@ public final class ShortGrace implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     Workload workload = node.workload();
     String written = workload.podSpec().textAt(FIELD);
-    int seconds = written.isEmpty() ? 30 : Digits.number(written, 2);
+    int seconds = written.isEmpty() ? 30 : Digits.parseOrMinusOne(written, 2);
     if (seconds >= 0 && seconds < 60 && node.hasPersistentLog()) {
       reporter
           .at(

@@ -27,7 +27,7 @@ public final class StartFails implements LintRule {
               .at(
                   wait.place(),
                   "the init container %s waits for %s, which only its own pods open (%s)"
-                      .formatted(wait.container(), wait.address(), workload.displayName()))
+                      .formatted(wait.container(), wait.awaitedAddress(), workload.displayName()))
               .consequence(
                   "the pods stay in Init forever: Kafka starts only after the init container "
                       + "has finished")

@@ -34,7 +34,7 @@ public final class UncheckedScript implements TemplateRule {
   private static boolean isDeliberate(LocatedText script, Command command) {
     List<ShellText> lines = script.text().lines();
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).shown("");
+      String line = lines.get(i).renderWithPlaceholder("");
       boolean isFromCommand =
           script.placeOfLine(i + 1).line() >= command.place().line();
       if (isFromCommand && line.contains("||")) {
@@ -59,7 +59,7 @@ public final class UncheckedScript implements TemplateRule {
         .at(
             command.place(),
             "the script of container %s continues if \"%s\" fails"
-                .formatted(run.container().name(), Texts.shown(command.text())))
+                .formatted(run.container().name(), Texts.shortenForDisplay(command.text())))
         .consequence(
             isFormat
                 ? "Kafka then fails because the disk is not formatted, and the log shows the "

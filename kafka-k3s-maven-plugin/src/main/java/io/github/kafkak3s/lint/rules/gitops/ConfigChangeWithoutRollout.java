@@ -51,7 +51,9 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
   }
 
   private static boolean hasChecksum(Workload workload) {
-    return K8sObject.texts(workload.template().at("metadata", "annotations")).keySet().stream()
+    return K8sObject.toStringMap(workload.template().at("metadata", "annotations"))
+        .keySet()
+        .stream()
         .anyMatch(CHECKSUM.asPredicate());
   }
 

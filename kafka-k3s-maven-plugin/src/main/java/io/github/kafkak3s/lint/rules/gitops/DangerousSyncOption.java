@@ -78,7 +78,7 @@ public final class DangerousSyncOption implements LintRule {
       Place place, String option, K8sObject object, Reporter reporter) {
     return reporter
         .at(place, "%s is enabled for %s".formatted(option, object.displayName()))
-        .latent()
+        .markLatent()
         .consequence(
             "if the API server rejects a change, even a typo, the sync deletes and recreates the"
                 + " StatefulSet with all pods, or the claim with its data")

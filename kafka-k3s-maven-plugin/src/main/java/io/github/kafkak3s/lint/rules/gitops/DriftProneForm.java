@@ -50,7 +50,7 @@ public final class DriftProneForm implements LintRule {
       } else if (GROUPS_WITH_DURATIONS.contains(object.group())) {
         for (YamlMap.Entry entry : object.node().entriesAt("spec")) {
           if (DURATIONS.contains(entry.name())) {
-            checkCanonicalForm(entry, Durations::canonical, reporter);
+            checkCanonicalForm(entry, Durations::toCanonicalForm, reporter);
           }
         }
       }
@@ -69,26 +69,26 @@ public final class DriftProneForm implements LintRule {
     String name = entry.name();
     YamlNode value = entry.value();
     if (QUANTITIES.contains(name) && value instanceof YamlMap amounts) {
-      amounts.entries().forEach(amount -> quantity(amount, reporter));
+      amounts.entries().forEach(amount -> checkQuantity(amount, reporter));
     } else if (name.equals("sizeLimit")) {
-      quantity(entry, reporter);
+      checkQuantity(entry, reporter);
     } else if (MODES.contains(name) && value instanceof YamlScalar mode) {
-      mode(mode, reporter);
+      checkFileMode(mode, reporter);
     } else if (name.equals("creationTimestamp")) {
       report(entry.keyPlace(), "creationTimestamp is set by the API server", REMOVE, reporter);
     }
     if (name.equals("volumeClaimTemplates") && value instanceof YamlList claims) {
-      claims.items().forEach(claim -> claim(entry.keyPlace(), claim, reporter));
+      claims.items().forEach(claim -> checkVolumeClaimTemplate(entry.keyPlace(), claim, reporter));
     }
     if (name.equals("ports") && value instanceof YamlList ports) {
-      ports.items().forEach(port -> protocol(port, reporter));
+      ports.items().forEach(port -> checkPortProtocol(port, reporter));
     }
     if (DROPPED.contains(name) && value instanceof YamlMap map && map.entries().isEmpty()) {
       report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE, reporter);
     }
   }
 
-  private static void claim(Place place, YamlNode claim, Reporter reporter) {
+  private static void checkVolumeClaimTemplate(Place place, YamlNode claim, Reporter reporter) {
     Map<String, YamlNode> fields = new LinkedHashMap<>();
     fields.put("apiVersion: v1", claim.at("apiVersion"));
     fields.put("kind: PersistentVolumeClaim", claim.at("kind"));
@@ -106,8 +106,9 @@ public final class DriftProneForm implements LintRule {
     }
   }
 
-  private static void quantity(YamlMap.Entry entry, Reporter reporter) {
-    checkCanonicalForm(entry, text -> Quantity.parse(text).map(Quantity::canonical), reporter);
+  private static void checkQuantity(YamlMap.Entry entry, Reporter reporter) {
+    checkCanonicalForm(
+        entry, text -> Quantity.parse(text).map(Quantity::toCanonicalForm), reporter);
   }
 
   /** Reports a value that differs from the normalized form that the API server stores. */
@@ -117,13 +118,14 @@ public final class DriftProneForm implements LintRule {
       String text = scalar.text();
       String stored = form.apply(text).orElse(text);
       if (!stored.equals(text)) {
-        String what = "%s: %s is stored as %s".formatted(entry.name(), Texts.shown(text), stored);
+        String what =
+            "%s: %s is stored as %s".formatted(entry.name(), Texts.shortenForDisplay(text), stored);
         report(scalar.place(), what, "write " + stored, reporter);
       }
     }
   }
 
-  private static void mode(YamlScalar mode, Reporter reporter) {
+  private static void checkFileMode(YamlScalar mode, Reporter reporter) {
     String text = mode.text();
     if (mode.isPlain() && text.matches("0[0-7]{1,5}|0o[0-7]{1,4}")) {
       report(
@@ -138,7 +140,7 @@ public final class DriftProneForm implements LintRule {
    * Reports a Service, container or NetworkPolicy port without a protocol. Server-side apply uses
    * the protocol as part of the list key.
    */
-  private static void protocol(YamlNode port, Reporter reporter) {
+  private static void checkPortProtocol(YamlNode port, Reporter reporter) {
     boolean isPort = port.at("port") != null || port.at("containerPort") != null;
     if (isPort && port.at("protocol") == null) {
       report(

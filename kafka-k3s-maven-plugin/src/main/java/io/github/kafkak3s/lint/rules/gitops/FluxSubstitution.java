@@ -89,7 +89,7 @@ public final class FluxSubstitution implements LintRule {
             (isOn
                     ? "Flux's post-build substitution rewrites %s in %s"
                     : "Flux's post-build substitution, if it is enabled, rewrites %s in %s")
-                .formatted(Texts.shown(found), object.displayName()))
+                .formatted(Texts.shortenForDisplay(found), object.displayName()))
         .severity(isOn ? ERROR : INFO)
         .consequence(
             "Flux replaces an unknown variable with an empty string or fails the Kustomization,"

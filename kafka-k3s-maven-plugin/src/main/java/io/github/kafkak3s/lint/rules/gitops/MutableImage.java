@@ -20,7 +20,7 @@ public final class MutableImage implements TemplateRule {
     Place place = container.node().at("image").place();
     String image = container.image().text();
     boolean isAlone =
-        reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingle).isPresent();
+        reporter.bundle().clusterOf(node).filter(KafkaCluster::isSingleNode).isPresent();
     if (container.image().isMutable()) {
       Reporter.FindingBuilder report = reporter
           .at(place, "the image " + image + " has no fixed version")
@@ -30,7 +30,7 @@ public final class MutableImage implements TemplateRule {
                   : "a rescheduled pod may run another Kafka release than the other brokers")
           .help("set an exact version, preferably with its digest");
       if (!isAlone) {
-        report.latent();
+        report.markLatent();
       }
     } else if (container.image().digest().isEmpty()) {
       reporter

@@ -28,7 +28,7 @@ public final class NoMetrics implements LintRule {
     Optional<Place> place = bundle.place();
     if (place.isEmpty()
         || !reporter.hasAll("Pod")
-        || bundle.set().objects().stream().anyMatch(NoMetrics::scrapes)
+        || bundle.set().objects().stream().anyMatch(NoMetrics::scrapesMetrics)
         || bundle.workloads().stream().anyMatch(NoMetrics::hasMetrics)) {
       return;
     }
@@ -40,18 +40,18 @@ public final class NoMetrics implements LintRule {
         .help("add a metrics exporter, and an alert on under-replicated partitions");
   }
 
-  private static boolean scrapes(K8sObject object) {
+  private static boolean scrapesMetrics(K8sObject object) {
     return SCRAPERS.stream().anyMatch(ending -> object.kind().endsWith(ending))
-        || object.is("Service") && isAnnotated(object.node());
+        || object.is("Service") && hasPrometheusAnnotation(object.node());
   }
 
-  private static boolean isAnnotated(YamlNode node) {
-    return K8sObject.texts(node.at("metadata", "annotations")).keySet().stream()
+  private static boolean hasPrometheusAnnotation(YamlNode node) {
+    return K8sObject.toStringMap(node.at("metadata", "annotations")).keySet().stream()
         .anyMatch(name -> name.startsWith("prometheus.io/"));
   }
 
   private static boolean hasMetrics(Workload workload) {
-    return isAnnotated(workload.template())
+    return hasPrometheusAnnotation(workload.template())
         || hasExporterKeyword(workload.object().name())
         || workload.containers().stream().anyMatch(NoMetrics::hasMetrics);
   }

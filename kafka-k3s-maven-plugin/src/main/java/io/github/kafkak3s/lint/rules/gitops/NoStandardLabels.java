@@ -31,7 +31,7 @@ public final class NoStandardLabels implements LintRule {
     if (isLabelled && other.isEmpty()) {
       return;
     }
-    String selector = shown(workload);
+    String selector = describeSelector(workload);
     Reporter.FindingBuilder report = reporter
         .at(
             workload.object().keyPlaceOf("metadata"),
@@ -60,9 +60,9 @@ public final class NoStandardLabels implements LintRule {
             .findFirst();
   }
 
-  private static String shown(Workload workload) {
+  private static String describeSelector(Workload workload) {
     Map<String, String> labels =
-        K8sObject.texts(workload.object().node().at("spec", "selector", "matchLabels"));
+        K8sObject.toStringMap(workload.object().node().at("spec", "selector", "matchLabels"));
     return labels.isEmpty()
         ? "its selector"
         : labels.entrySet().stream()

@@ -19,7 +19,8 @@ public final class TooLargeToApply implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject object : bundle.set().objects()) {
-      if (!object.hasSyncOption("ServerSideApply=true") && size(object.node(), 0) > MAX_BYTES) {
+      if (!object.hasSyncOption("ServerSideApply=true")
+          && addJsonSize(object.node(), 0) > MAX_BYTES) {
         reporter
             .at(object.place(), object.displayName() + " is larger than 256 KiB")
             .consequence(
@@ -34,23 +35,25 @@ public final class TooLargeToApply implements LintRule {
    * Adds the JSON size of a value, in bytes, to a running total. Stops counting once the limit is
    * exceeded.
    */
-  private static long size(YamlNode node, long before) {
+  private static long addJsonSize(YamlNode node, long before) {
     long size = before + 2;
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
-        size = size > MAX_BYTES ? size : size(entry.value(), size + entry.name().length() + 4);
+        size = size > MAX_BYTES
+            ? size
+            : addJsonSize(entry.value(), size + entry.name().length() + 4);
       }
     } else if (node instanceof YamlList list) {
       for (YamlNode item : list.items()) {
-        size = size > MAX_BYTES ? size : size(item, size + 1);
+        size = size > MAX_BYTES ? size : addJsonSize(item, size + 1);
       }
     } else {
-      size += node.textAt().chars().map(TooLargeToApply::bytes).sum();
+      size += node.textAt().chars().map(TooLargeToApply::jsonBytesOf).sum();
     }
     return size;
   }
 
-  private static int bytes(int character) {
+  private static int jsonBytesOf(int character) {
     boolean isEscaped = character < ' ' || character == '"' || character == '\\';
     return isEscaped ? 2 : character < 0x80 ? 1 : character < 0x800 ? 2 : 3;
   }

@@ -64,7 +64,7 @@ public final class UnrelocatableOverlay implements LintRule {
                   : null);
       Optional<String> written = namespaceInHosts(reporter.bundle(), node);
       if (target != null
-          && Placeholders.in(target.textAt()).isEmpty()
+          && Placeholders.findReferences(target.textAt()).isEmpty()
           && written.filter(name -> !name.equals(target.textAt())).isPresent()) {
         reporter
             .at(
@@ -97,13 +97,14 @@ public final class UnrelocatableOverlay implements LintRule {
                 .map(ListenerAddress::host))
         .filter(host -> bundle.dns().resolve(host, node.workload()).refersToBundle())
         .flatMap(host -> NAMESPACE.matcher(host).results())
-        .filter(name -> isWritten(bundle, node, name.group()))
+        .filter(name -> appearsInWorkloadOrConfigMap(bundle, node, name.group()))
         .map(name -> name.group(1))
         .findFirst();
   }
 
   /** Returns whether a text appears in a node's workload or in a ConfigMap that it uses. */
-  private static boolean isWritten(ManifestModel bundle, KafkaNode node, String text) {
+  private static boolean appearsInWorkloadOrConfigMap(
+      ManifestModel bundle, KafkaNode node, String text) {
     Stream<K8sObject> configMaps = Reference.of(node.workload()).stream()
         .flatMap(each -> bundle.set().find("ConfigMap", node.namespace(), each.name()).stream());
     return Stream.concat(Stream.of(node.workload().object()), configMaps)

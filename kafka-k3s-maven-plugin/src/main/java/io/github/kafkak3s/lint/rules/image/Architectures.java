@@ -26,7 +26,7 @@ final class Architectures {
     String ending = tag.substring(Math.max(tag.lastIndexOf('.'), tag.lastIndexOf('-')) + 1);
     Set<String> maker = image.shortRepository().equals("wurstmeister/kafka")
         ? Set.of("amd64")
-        : image.kafka().architectures(tag);
+        : image.kafkaImageFamily().architectures(tag);
     boolean isSingle = ENDINGS.containsKey(ending) && ending.length() < tag.length();
     return isSingle && !maker.isEmpty() ? Set.of(ENDINGS.get(ending)) : maker;
   }

@@ -30,7 +30,9 @@ public final class ConfigFileNotRead implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Set<Place> done = new HashSet<>();
-    bundle.nodes().forEach(node -> node.readFile().ifPresent(file -> done.add(file.keyPlace())));
+    bundle
+        .nodes()
+        .forEach(node -> node.propertiesFileInUse().ifPresent(file -> done.add(file.keyPlace())));
     for (KafkaNode node : bundle.nodes()) {
       for (ConfigFile file : node.unreadFiles()) {
         if (done.add(file.keyPlace())) {
@@ -43,7 +45,7 @@ public final class ConfigFileNotRead implements LintRule {
   private static void report(Reporter reporter, KafkaNode node, ConfigFile file) {
     List<ConfigFile.Entry> dead = file.properties().orElseThrow().entries();
     String instead = IMPORTANT.stream()
-        .flatMap(name -> difference(node, file, name).stream())
+        .flatMap(name -> describeDifference(node, file, name).stream())
         .limit(MAX_SHOWN)
         .collect(Collectors.joining(", "));
     reporter
@@ -67,10 +69,10 @@ public final class ConfigFileNotRead implements LintRule {
 
   /** Returns help text that explains how to make Kafka read a properties file. */
   static String mountHelp(KafkaNode node) {
-    return node.image().readFiles().isEmpty()
+    return node.image().mountedPropertiesFiles().isEmpty()
         ? "pass this file to kafka-server-start in the command, or set the options as environment"
             + " variables"
-        : "mount this file as " + node.image().readFiles().get(0)
+        : "mount this file as " + node.image().mountedPropertiesFiles().get(0)
             + ", where the image reads it, or set the options as environment variables";
   }
 
@@ -78,7 +80,7 @@ public final class ConfigFileNotRead implements LintRule {
    * Describes the effective value of a property, if that value is known and differs from the value
    * in the file.
    */
-  private static Optional<String> difference(KafkaNode node, ConfigFile file, String name) {
+  private static Optional<String> describeDifference(KafkaNode node, ConfigFile file, String name) {
     ConfigFile.Entry written = file.properties().orElseThrow().byName().get(name);
     return Optional.ofNullable(written)
         .flatMap(entry -> node.effective().withDefaults(name))

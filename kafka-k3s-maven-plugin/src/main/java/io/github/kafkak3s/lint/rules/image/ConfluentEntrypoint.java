@@ -20,7 +20,7 @@ final class ConfluentEntrypoint {
   /**
    * Returns whether the Confluent entrypoint starts the node, in either KRaft or ZooKeeper mode.
    */
-  static boolean starts(KafkaNode node) {
+  static boolean startsNode(KafkaNode node) {
     return node.image() == KafkaImage.CONFLUENT && node.isStartedByImage();
   }
 
@@ -28,6 +28,6 @@ final class ConfluentEntrypoint {
   static boolean startsKraft(KafkaNode node) {
     boolean isZooKeeper = !node.release().has(Threshold.KRAFT_ONLY)
         && !node.environment().lacks("KAFKA_ZOOKEEPER_CONNECT");
-    return starts(node) && !isZooKeeper && !node.isBefore(Threshold.KRAFT_IN_CONFLUENT);
+    return startsNode(node) && !isZooKeeper && !node.isBefore(Threshold.KRAFT_IN_CONFLUENT);
   }
 }

@@ -22,7 +22,7 @@ public final class ControllerListenerMissing implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (KafkaNode node : bundle.nodes()) {
-      if (node.isController() && node.effective().complete() && isKnown(node)) {
+      if (node.isController() && node.effective().complete() && areListenersKnown(node)) {
         check(node.effective(), node, reported, reporter);
       }
     }
@@ -32,10 +32,10 @@ public final class ControllerListenerMissing implements LintRule {
    * Returns whether the node's listeners are known. The defaults of bitnami/kafka depend on the
    * tag, so for that image they must be set explicitly.
    */
-  private static boolean isKnown(KafkaNode node) {
+  private static boolean areListenersKnown(KafkaNode node) {
     return node.image() != KafkaImage.BITNAMI
-        || node.effective().explicit("listeners").isPresent()
-            && node.effective().explicit("controller.listener.names").isPresent();
+        || node.effective().findExplicit("listeners").isPresent()
+            && node.effective().findExplicit("controller.listener.names").isPresent();
   }
 
   private static void check(
@@ -58,12 +58,13 @@ public final class ControllerListenerMissing implements LintRule {
         .withImageDefaults("listeners")
         .filter(option -> option.isWritten() && !isCase)
         .or(() -> written)
-        .map(NodeOption::givenAt)
+        .map(NodeOption::definitionPlace)
         .orElse(options.placeOfAbsent());
     if (!reported.add(place)) {
       return;
     }
-    Optional<String> unnamed = names.isEmpty() ? unadvertised(bound, options) : Optional.empty();
+    Optional<String> unnamed =
+        names.isEmpty() ? findUnadvertisedListener(bound, options) : Optional.empty();
     Reporter.FindingBuilder report = reporter
         .at(
             place,
@@ -85,7 +86,7 @@ public final class ControllerListenerMissing implements LintRule {
                     .orElse("add CONTROLLER://:9093 to listeners, and CONTROLLER to "
                         + "controller.listener.names"));
     node.declared()
-        .explicit("controller.listener.names")
+        .findExplicit("controller.listener.names")
         .filter(option -> written.isEmpty())
         .ifPresent(option -> report.related(option.keyPlace(), "set here, but not in effect"));
   }
@@ -93,7 +94,7 @@ public final class ControllerListenerMissing implements LintRule {
   /**
    * Returns the first listener that is not advertised, which is presumably the controller listener.
    */
-  private static Optional<String> unadvertised(List<String> bound, Options options) {
+  private static Optional<String> findUnadvertisedListener(List<String> bound, Options options) {
     Optional<List<ListenerAddress>> advertised =
         options.value("advertised.listeners").flatMap(ListenerAddress::parseAll);
     return advertised.isEmpty()

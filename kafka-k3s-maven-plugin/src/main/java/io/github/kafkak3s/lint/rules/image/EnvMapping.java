@@ -29,20 +29,20 @@ public final class EnvMapping implements TemplateRule {
     }
     for (Variable variable : node.environment().all()) {
       node.image()
-          .option(variable.name())
-          .ifPresent(option -> intended(node, option)
+          .propertyForVariable(variable.name())
+          .ifPresent(option -> findIntendedProperty(node, option)
               .filter(intended -> !intended.equals(option))
               .ifPresent(intended -> report(reporter, node, variable, option, intended)));
     }
   }
 
-  private static Optional<String> intended(KafkaNode node, String option) {
+  private static Optional<String> findIntendedProperty(KafkaNode node, String option) {
     if (option.startsWith(LISTENER)) {
-      return ofListener(node, option.substring(LISTENER.length()));
+      return findIntendedListenerProperty(node, option.substring(LISTENER.length()));
     }
-    String dotted = dotted(option);
-    return node.declared().catalogue().broker(option).isEmpty()
-            && node.declared().catalogue().broker(dotted).isPresent()
+    String dotted = replaceSeparatorsWithDots(option);
+    return node.declared().catalogue().findBrokerProperty(option).isEmpty()
+            && node.declared().catalogue().findBrokerProperty(dotted).isPresent()
         ? Optional.of(dotted)
         : Optional.empty();
   }
@@ -51,7 +51,7 @@ public final class EnvMapping implements TemplateRule {
    * Returns the intended name of a per-listener property. Returns empty if the listeners are
    * unknown, because {@code sasl.ssl.…} could belong to a listener named SASL.
    */
-  private static Optional<String> ofListener(KafkaNode node, String rest) {
+  private static Optional<String> findIntendedListenerProperty(KafkaNode node, String rest) {
     Set<String> names = node.listeners().stream()
         .map(listener -> listener.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.toSet());
@@ -59,19 +59,21 @@ public final class EnvMapping implements TemplateRule {
         .filter(name -> rest.startsWith(name + "."))
         .findFirst()
         .or(() -> names.stream()
-            .filter(name -> dotted(rest).startsWith(dotted(name) + "."))
+            .filter(name ->
+                replaceSeparatorsWithDots(rest).startsWith(replaceSeparatorsWithDots(name) + "."))
             .findFirst())
-        .map(name -> LISTENER + name + "." + ofMechanism(rest.substring(name.length() + 1)));
+        .map(name ->
+            LISTENER + name + "." + correctScramMechanismName(rest.substring(name.length() + 1)));
   }
 
-  private static String ofMechanism(String option) {
+  private static String correctScramMechanismName(String option) {
     Matcher matcher = SCRAM.matcher(option);
     return matcher.lookingAt()
         ? "scram-sha-" + matcher.group(1) + "." + option.substring(matcher.end())
         : option;
   }
 
-  private static String dotted(String text) {
+  private static String replaceSeparatorsWithDots(String text) {
     return text.replace('_', '.').replace('-', '.');
   }
 
@@ -83,7 +85,7 @@ public final class EnvMapping implements TemplateRule {
             "%s sets the option %s, not %s".formatted(variable.name(), option, intended))
         .consequence("Kafka ignores the unknown option")
         .help("rename it to "
-            + node.image().variable(intended).orElse(intended)
+            + node.image().variableForProperty(intended).orElse(intended)
             + ": _ stands for a dot, __ for an underscore, ___ for a hyphen")
         .about(option);
   }

@@ -42,10 +42,13 @@ public final class ForeignImageVariable implements TemplateRule {
    * Returns the rule id KK4017 if the property is set through an environment variable that only a
    * different Kafka image reads. Otherwise returns an empty string.
    */
-  public static String causeFor(KafkaNode node, String option) {
+  public static String findCausingRuleId(KafkaNode node, String option) {
     for (Variable variable : node.environment().all()) {
       if (imageThatReads(node, variable.name()).isPresent()
-          && other(node.image()).option(variable.name()).filter(option::equals).isPresent()) {
+          && imageWithOtherNamingScheme(node.image())
+              .propertyForVariable(variable.name())
+              .filter(option::equals)
+              .isPresent()) {
         return "KK4017";
       }
     }
@@ -54,7 +57,8 @@ public final class ForeignImageVariable implements TemplateRule {
 
   /** Returns the image that reads a variable, if the node's own image does not read it. */
   private static Optional<String> imageThatReads(KafkaNode node, String name) {
-    if (WURSTMEISTER_VARIABLES.contains(name) && node.image().setByCommand(name).isEmpty()) {
+    if (WURSTMEISTER_VARIABLES.contains(name)
+        && node.image().outputVariableOfCommand(name).isEmpty()) {
       return Optional.of("wurstmeister/kafka");
     }
     if (node.image().mapsAllKafkaVariables() && KafkaImage.BITNAMI.isOwnVariable(name)) {
@@ -66,17 +70,17 @@ public final class ForeignImageVariable implements TemplateRule {
   }
 
   private static boolean isConfluentStyleOption(KafkaNode node, String name) {
-    return KafkaImage.BITNAMI.option(name).isEmpty()
+    return KafkaImage.BITNAMI.propertyForVariable(name).isEmpty()
         && KafkaImage.CONFLUENT
-            .option(name)
-            .flatMap(option -> node.effective().catalogue().broker(option))
+            .propertyForVariable(name)
+            .flatMap(option -> node.effective().catalogue().findBrokerProperty(option))
             .isPresent();
   }
 
   private static void report(Reporter reporter, KafkaNode node, Variable variable, String reader) {
     String image = node.container().image().shortRepository();
     String made = node.image()
-        .option(variable.name())
+        .propertyForVariable(variable.name())
         .map(option -> "Kafka ignores the unknown option %s, and ".formatted(option))
         .orElse("");
     reporter
@@ -88,12 +92,15 @@ public final class ForeignImageVariable implements TemplateRule {
             .filter(name -> !isSet(node, name))
             .map(name -> "rename it to %s, or use that image".formatted(name))
             .orElse("remove it, or use that image"))
-        .about(node.image().option(variable.name()).orElse(variable.name()));
+        .about(node.image().propertyForVariable(variable.name()).orElse(variable.name()));
   }
 
   private static boolean isSet(KafkaNode node, String variable) {
     return node.environment().get(variable).isPresent()
-        || node.image().option(variable).flatMap(node.effective()::explicit).isPresent();
+        || node.image()
+            .propertyForVariable(variable)
+            .flatMap(node.effective()::findExplicit)
+            .isPresent();
   }
 
   /** Returns the equivalent variable name for the given image. */
@@ -101,11 +108,14 @@ public final class ForeignImageVariable implements TemplateRule {
     return switch (name) {
       case CLUSTER_ID -> Optional.of(BITNAMI_CLUSTER_ID);
       case BITNAMI_CLUSTER_ID -> Optional.of(CLUSTER_ID);
-      default -> other(image).option(name).flatMap(option -> image.variable(option));
+      default ->
+        imageWithOtherNamingScheme(image)
+            .propertyForVariable(name)
+            .flatMap(option -> image.variableForProperty(option));
     };
   }
 
-  private static KafkaImage other(KafkaImage kind) {
+  private static KafkaImage imageWithOtherNamingScheme(KafkaImage kind) {
     return kind == KafkaImage.BITNAMI ? KafkaImage.CONFLUENT : KafkaImage.BITNAMI;
   }
 
@@ -114,7 +124,7 @@ public final class ForeignImageVariable implements TemplateRule {
     if (name.equals(CLUSTER_ID)) {
       return "the disk is formatted with another cluster id, a random one if none is set";
     }
-    Optional<String> option = other(node.image()).option(name);
+    Optional<String> option = imageWithOtherNamingScheme(node.image()).propertyForVariable(name);
     return option
         .flatMap(node.effective()::withDefaults)
         .flatMap(setting -> setting.isWritten()

@@ -50,7 +50,7 @@ public final class FrozenImage implements LintRule {
       return;
     }
     Place place = container.node().at("image").place();
-    String shown = Texts.shown(image.text());
+    String shown = Texts.shortenForDisplay(image.text());
     boolean isChart =
         image.text().startsWith("oci://") || CHARTS.matcher(image.text()).matches();
     if (isChart || LIKE_CHARTS.matcher(image.text()).matches()) {
@@ -61,7 +61,7 @@ public final class FrozenImage implements LintRule {
           .help("use " + suggestedImage(image) + "; a chart is installed by helm");
       return;
     }
-    Optional<String> withdrawn = withdrawn(image);
+    Optional<String> withdrawn = findWithdrawalReason(image);
     String repository = dockerHubRepository(image.repository());
     boolean isIdle = repository.startsWith("bitnamilegacy/") || UNMAINTAINED.contains(repository);
     if (withdrawn.isEmpty() && !isIdle) {
@@ -88,7 +88,7 @@ public final class FrozenImage implements LintRule {
    * Returns the reason that an image can no longer be pulled, or empty if it is not known to be
    * withdrawn.
    */
-  private static Optional<String> withdrawn(ImageRef image) {
+  private static Optional<String> findWithdrawalReason(ImageRef image) {
     if (image.repository().startsWith("public.ecr.aws/bitnami/")) {
       return Optional.of("public.ecr.aws/bitnami was removed in June 2026");
     }

@@ -17,14 +17,14 @@ public final class HiddenImageFiles implements TemplateRule {
         node.isStartedByImage() ? node.image().startPrograms() : List.<String>of()) {
       hidingMount(node, program)
           .ifPresent(mount -> reporter
-              .at(mount.place(), hides(mount, program))
+              .at(mount.place(), describeHiddenFile(mount, program))
               .consequence("the container exits before Kafka starts (no such file or directory)")
               .help("mount it at a directory that the image does not have"));
     }
-    logging(node, reporter);
+    checkLoggingConfig(node, reporter);
   }
 
-  private static void logging(KafkaNode node, Reporter reporter) {
+  private static void checkLoggingConfig(KafkaNode node, Reporter reporter) {
     String directory = node.image().configDirectory().orElse("");
     if (!node.image().mapsAllKafkaVariables() || !node.environment().lacks("KAFKA_LOG4J_OPTS")) {
       return;
@@ -32,11 +32,11 @@ public final class HiddenImageFiles implements TemplateRule {
     String file =
         directory + (node.release().has(Threshold.LOG4J2) ? "/log4j2.yaml" : "/log4j.properties");
     hidingMount(node, file)
-        .filter(mount -> needsLogging(node, mount))
+        .filter(mount -> staysHiddenAfterStartup(node, mount))
         .filter(mount ->
             node.files().stream().noneMatch(each -> each.path().startsWith(directory + "/log4j")))
         .ifPresent(mount -> reporter
-            .at(mount.place(), hides(mount, file))
+            .at(mount.place(), describeHiddenFile(mount, file))
             .consequence("Kafka starts without a logging configuration, and kubectl logs shows only"
                 + " errors")
             .help("mount it at a directory that the image does not have, such as"
@@ -47,7 +47,7 @@ public final class HiddenImageFiles implements TemplateRule {
    * Returns whether the logging configuration stays hidden. The image's entrypoint recreates the
    * file if the mount is writable.
    */
-  private static boolean needsLogging(KafkaNode node, Mount mount) {
+  private static boolean staysHiddenAfterStartup(KafkaNode node, Mount mount) {
     return switch (node.start().by()) {
       case IMAGE -> node.workload().isReadOnly(mount);
       case COMMAND -> true;
@@ -60,11 +60,11 @@ public final class HiddenImageFiles implements TemplateRule {
     return node.container()
         .mountOf(path)
         .filter(mount -> !mount.path().equals(path))
-        .filter(mount -> isKnown(node, mount))
+        .filter(mount -> isMountContentKnown(node, mount))
         .filter(mount -> node.files().stream().noneMatch(file -> file.path().equals(path)));
   }
 
-  private static boolean isKnown(KafkaNode node, Mount mount) {
+  private static boolean isMountContentKnown(KafkaNode node, Mount mount) {
     if (node.workload().volumeSource(mount.volume()).equals("emptyDir")) {
       return node.workload().initContainers().stream()
           .map(Container::mounts)
@@ -74,7 +74,7 @@ public final class HiddenImageFiles implements TemplateRule {
     return node.files().stream().anyMatch(file -> file.mount().equals(mount));
   }
 
-  private static String hides(Mount mount, String file) {
+  private static String describeHiddenFile(Mount mount, String file) {
     return "the mount at " + mount.path() + " hides the image's own " + file;
   }
 }

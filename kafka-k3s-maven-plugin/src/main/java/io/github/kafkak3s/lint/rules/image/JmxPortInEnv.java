@@ -32,7 +32,7 @@ public final class JmxPortInEnv implements TemplateRule {
             .consequence(
                 "kafka-topics.sh and other tools fail in the pod and in its probes: Port already"
                     + " in use")
-            .help(onlyForKafka(node, port))
+            .help(helpForLimitingPortToKafka(node, port))
             .about(port.variable().name());
       }
     }
@@ -47,7 +47,7 @@ public final class JmxPortInEnv implements TemplateRule {
     for (String field : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
       Optional<Probe> probe = Probe.of(node.container(), field);
       Optional<String> tool =
-          probe.flatMap(each -> tool(RequestedAddress.effectiveCommand(node, each), name));
+          probe.flatMap(each -> findKafkaTool(RequestedAddress.effectiveCommand(node, each), name));
       if (tool.isPresent() && node.image().hasJava()) {
         reporter
             .at(
@@ -62,7 +62,7 @@ public final class JmxPortInEnv implements TemplateRule {
                 + (field.equals("readinessProbe")
                     ? "the pod never becomes ready"
                     : "the kubelet restarts Kafka again and again"))
-            .help(onlyForKafka(node, port) + "; or use a tcpSocket probe")
+            .help(helpForLimitingPortToKafka(node, port) + "; or use a tcpSocket probe")
             .about(name);
         return true;
       }
@@ -71,7 +71,7 @@ public final class JmxPortInEnv implements TemplateRule {
   }
 
   /** Returns the tool that a command runs, unless the command may reset the variable. */
-  private static Optional<String> tool(String command, String variable) {
+  private static Optional<String> findKafkaTool(String command, String variable) {
     List<String> words = List.of(SEPARATOR.split(command));
     if (words.contains(variable) || command.contains("env -i")) {
       return Optional.empty();
@@ -82,7 +82,7 @@ public final class JmxPortInEnv implements TemplateRule {
         .findFirst();
   }
 
-  private static String onlyForKafka(KafkaNode node, JvmPort port) {
+  private static String helpForLimitingPortToKafka(KafkaNode node, JvmPort port) {
     if (port.isOfAgent()) {
       return "move the option of %s to EXTRA_ARGS, which only kafka-server-start reads"
           .formatted(port.owner().displayName());

@@ -16,8 +16,8 @@ public final class LegacyBrokerId implements TemplateRule {
       return;
     }
     for (Variable variable : node.environment().all()) {
-      if (node.image().option(variable.name()).equals(OLD)) {
-        String current = node.image().variable("node.id").orElseThrow();
+      if (node.image().propertyForVariable(variable.name()).equals(OLD)) {
+        String current = node.image().variableForProperty("node.id").orElseThrow();
         reporter
             .at(
                 variable.place(),

@@ -8,7 +8,7 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 public final class MissingAdvertisedListenersEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (!ConfluentEntrypoint.starts(node)
+    if (!ConfluentEntrypoint.startsNode(node)
         || !mayBeBroker(node)
         || !node.environment().lacks("KAFKA_ADVERTISED_LISTENERS")) {
       return;
@@ -23,7 +23,7 @@ public final class MissingAdvertisedListenersEnv implements TemplateRule {
         .help("set KAFKA_ADVERTISED_LISTENERS to the name of each pod, such as"
             + " PLAINTEXT://$(POD_NAME).<service>.<namespace>.svc.cluster.local:9092");
     node.declared()
-        .explicit("advertised.listeners")
+        .findExplicit("advertised.listeners")
         .ifPresent(
             option -> report.related(option.keyPlace(), "the image does not read this option"));
   }

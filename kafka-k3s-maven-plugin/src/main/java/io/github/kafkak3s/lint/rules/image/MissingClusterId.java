@@ -18,7 +18,7 @@ public final class MissingClusterId implements TemplateRule {
           .help("set CLUSTER_ID to the same value for all pods; generate it once with"
               + " kafka-storage random-uuid");
       node.declared()
-          .explicit(ConfluentEntrypoint.ZOOKEEPER)
+          .findExplicit(ConfluentEntrypoint.ZOOKEEPER)
           .ifPresent(option -> report.causedBy("KK3019"));
     }
   }

@@ -25,18 +25,19 @@ public final class MissingProcessRolesEnv implements TemplateRule {
                     + " \"KAFKA_ZOOKEEPER_CONNECT is required\""
                 : "the container exits before Kafka starts: environment variable"
                     + " KAFKA_PROCESS_ROLES is not set")
-        .causedBy(ForeignImageVariable.causeFor(node, "process.roles"))
+        .causedBy(ForeignImageVariable.findCausingRuleId(node, "process.roles"))
         .help("set KAFKA_PROCESS_ROLES: broker,controller, or only the role of these pods");
     node.declared()
-        .explicit("process.roles")
+        .findExplicit("process.roles")
         .ifPresent(option -> report
             .related(option.keyPlace(), "the image does not read this option")
             .causedBy("KK4005"));
     node.declared()
-        .explicit(ConfluentEntrypoint.ZOOKEEPER)
+        .findExplicit(ConfluentEntrypoint.ZOOKEEPER)
         .ifPresent(option -> report.causedBy("KK3019"));
     node.effective()
-        .explicit("controller.quorum.voters")
-        .ifPresent(option -> report.related(option.givenAt(), "the KRaft quorum is set here"));
+        .findExplicit("controller.quorum.voters")
+        .ifPresent(
+            option -> report.related(option.definitionPlace(), "the KRaft quorum is set here"));
   }
 }

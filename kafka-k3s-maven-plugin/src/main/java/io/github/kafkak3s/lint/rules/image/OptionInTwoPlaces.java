@@ -27,18 +27,18 @@ public final class OptionInTwoPlaces implements TemplateRule {
       return;
     }
     Map<String, ConfigFile.Entry> written = new LinkedHashMap<>();
-    node.intendedConfigFiles().forEach(file -> written.putAll(entries(file)));
-    node.readFile().ifPresent(file -> written.putAll(entries(file)));
+    node.intendedConfigFiles().forEach(file -> written.putAll(propertiesByName(file)));
+    node.propertiesFileInUse().ifPresent(file -> written.putAll(propertiesByName(file)));
     for (Variable variable : node.environment().all()) {
       node.image()
-          .option(variable.name())
+          .propertyForVariable(variable.name())
           .filter(name -> !NODE_ID.contains(name))
           .map(written::get)
           .ifPresent(entry -> report(reporter, node, variable, entry));
     }
   }
 
-  private static Map<String, ConfigFile.Entry> entries(ConfigFile file) {
+  private static Map<String, ConfigFile.Entry> propertiesByName(ConfigFile file) {
     return file.properties().map(ConfigFile.Properties::byName).orElse(Map.of());
   }
 

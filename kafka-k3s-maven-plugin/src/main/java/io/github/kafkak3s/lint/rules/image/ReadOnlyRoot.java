@@ -28,7 +28,7 @@ public final class ReadOnlyRoot implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     boolean isReadOnly =
         node.container().node().textAt("securityContext", FIELD).equals("true");
-    List<String> paths = isReadOnly ? unwritable(node) : List.of();
+    List<String> paths = isReadOnly ? findUnwritablePaths(node) : List.of();
     if (!paths.isEmpty()) {
       reporter
           .at(
@@ -44,7 +44,7 @@ public final class ReadOnlyRoot implements TemplateRule {
     }
     if (isReadOnly
         && !node.isOnlyController()
-        && node.container().image().kafka().hasJava()) {
+        && node.container().image().kafkaImageFamily().hasJava()) {
       checkTempDirectory(node, reporter);
     }
   }
@@ -79,7 +79,7 @@ public final class ReadOnlyRoot implements TemplateRule {
     }
   }
 
-  private static List<String> unwritable(KafkaNode node) {
+  private static List<String> findUnwritablePaths(KafkaNode node) {
     List<String> paths = new ArrayList<>();
     Optional<String> config = node.image().configDirectory();
     if (node.isStartedByImage()

@@ -35,8 +35,8 @@ public final class ServiceLinkEnv implements LintRule {
 
   /**
    * Maps a Service name to the image that fails because of that name: Kubernetes injects a port
-   * variable for the Service, and the image rejects the variable as deprecated. See the {@code
-   * configure} scripts of the Confluent images.
+   * variable for the Service, and the image rejects the variable as deprecated. See the
+   * {@code configure} scripts of the Confluent images.
    */
   private static final Map<String, String> REJECTING = Map.of(
       "schema-registry",
@@ -78,10 +78,11 @@ public final class ServiceLinkEnv implements LintRule {
    */
   private static void checkPort(Workload workload, Service service, Reporter reporter) {
     String image = REJECTING.get(service.name());
-    String variable = prefix(service) + PORT;
+    String variable = variablePrefixOf(service) + PORT;
     if (image != null
-        && isLinked(workload.object(), service)
-        && workload.containers().stream().anyMatch(each -> isRejecting(each, image, variable))) {
+        && receivesServiceVariables(workload.object(), service)
+        && workload.containers().stream()
+            .anyMatch(each -> rejectsInjectedVariable(each, image, variable))) {
       reporter
           .at(
               workload.podPlaceOf(FIELD),
@@ -98,7 +99,8 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /** Returns whether a container runs the image's entrypoint and does not set the variable. */
-  private static boolean isRejecting(Container container, String image, String variable) {
+  private static boolean rejectsInjectedVariable(
+      Container container, String image, String variable) {
     return container.image().shortRepository().equals(image)
         && container.commandLine().isEmpty()
         && container.env().stream()
@@ -107,20 +109,20 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /** Returns the prefix of the environment variables that Kubernetes injects for a Service. */
-  private static String prefix(Service service) {
+  private static String variablePrefixOf(Service service) {
     return service.name().toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   private static boolean isInjected(KafkaNode node, Service service) {
     return (service.name().equals(NAME) || service.name().startsWith(NAME + "-"))
-        && isLinked(node.workload().object(), service);
+        && receivesServiceVariables(node.workload().object(), service);
   }
 
   /**
    * Returns whether Kubernetes injects a Service's variables into the pods, which requires a
    * cluster IP and the same namespace.
    */
-  private static boolean isLinked(K8sObject pods, Service service) {
+  private static boolean receivesServiceVariables(K8sObject pods, Service service) {
     return !service.isHeadless()
         && !service.type().equals("ExternalName")
         && K8sObject.maybeSameNamespace(service.object().namespace(), pods.namespace());
@@ -131,7 +133,7 @@ public final class ServiceLinkEnv implements LintRule {
    * page "Service", "Environment variables"; {@code envvars.go} of the kubelet).
    */
   private static List<String> injectedVariables(KafkaNode node, Service service) {
-    String prefix = prefix(service);
+    String prefix = variablePrefixOf(service);
     List<String> all =
         new ArrayList<>(List.of(prefix + PORT, prefix + "_SERVICE_HOST", prefix + "_SERVICE_PORT"));
     for (Service.Port port : service.ports()) {

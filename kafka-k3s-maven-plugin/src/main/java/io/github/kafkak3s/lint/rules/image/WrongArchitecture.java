@@ -19,7 +19,7 @@ public final class WrongArchitecture implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
-      Set<String> needed = needed(bundle.context(), workload);
+      Set<String> needed = requiredArchitectures(bundle.context(), workload);
       for (Container container : workload.allContainers()) {
         if (container.node().at("image") != null) {
           check(workload, container, needed, reporter);
@@ -48,7 +48,9 @@ public final class WrongArchitecture implements LintRule {
             .help(
                 "use an image for that architecture, or set a nodeSelector for kubernetes.io/arch");
         if (!Collections.disjoint(there, needed)) {
-          report.latent(); // The wrong architecture causes a failure only once a pod is scheduled on an unsupported node.
+          report
+              .markLatent(); // The wrong architecture causes a failure only once a pod is scheduled
+          // on an unsupported node.
         }
         return;
       }
@@ -56,7 +58,7 @@ public final class WrongArchitecture implements LintRule {
   }
 
   /** Returns the architectures that a pod's images are known to need. */
-  private static Set<String> needed(LintContext context, Workload workload) {
+  private static Set<String> requiredArchitectures(LintContext context, Workload workload) {
     NodeRequirements required = NodeRequirements.of(workload);
     Set<String> needed = new TreeSet<>(required
         .values(NodeRequirements.ARCHITECTURE)

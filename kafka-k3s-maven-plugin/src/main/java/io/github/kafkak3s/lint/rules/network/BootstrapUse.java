@@ -20,7 +20,7 @@ record BootstrapUse(Workload target, int port, String host) {
   /** Returns the distinct broker ports that a workload connects to. */
   static List<BootstrapUse> of(ManifestModel bundle, Workload client) {
     List<BootstrapUse> uses = new ArrayList<>();
-    List<BrokerAddress> addresses = new ArrayList<>(BrokerAddress.anyOf(client));
+    List<BrokerAddress> addresses = new ArrayList<>(BrokerAddress.findAllHostPorts(client));
     addresses.addAll(BrokerAddress.of(bundle, client));
     for (BrokerAddress address : addresses) {
       ResolvedHost host = bundle.dns().resolve(address.host(), client);

@@ -34,7 +34,7 @@ public final class CertificateNames implements LintRule {
       if (certificates.isEmpty() || isHostnameCheckDisabled(node)) {
         continue;
       }
-      hosts(node)
+      tlsHostNamesOf(node)
           .filter(host -> certificates.stream().noneMatch(each -> covers(each, host)))
           .findFirst()
           .ifPresent(host -> reporter
@@ -62,12 +62,13 @@ public final class CertificateNames implements LintRule {
   }
 
   private static boolean isHostnameCheckDisabled(KafkaNode node) {
-    Optional<String> algorithm = node.declared().explicit(HOST_CHECK).flatMap(NodeOption::value);
+    Optional<String> algorithm =
+        node.declared().findExplicit(HOST_CHECK).flatMap(NodeOption::value);
     return algorithm.filter(String::isBlank).isPresent();
   }
 
   /** Returns the host names that clients and peers use to reach a node's TLS listeners. */
-  private static Stream<String> hosts(KafkaNode node) {
+  private static Stream<String> tlsHostNamesOf(KafkaNode node) {
     List<NodeListener> encrypted =
         node.listeners().stream().filter(NodeListener::isEncrypted).toList();
     Stream<String> advertised = encrypted.stream()
@@ -105,7 +106,7 @@ public final class CertificateNames implements LintRule {
   private static boolean isVerifiedByPeers(ManifestModel bundle, KafkaNode node, String host) {
     return UnresolvableAdvertisedHost.hasPeers(bundle, node)
         && node.listeners().stream()
-            .filter(listener -> listener.isEncrypted() && node.isBetweenBrokers(listener))
+            .filter(listener -> listener.isEncrypted() && node.isInterBrokerListener(listener))
             .flatMap(listener -> listener.advertised().stream())
             .anyMatch(address -> address.host().equalsIgnoreCase(host));
   }

@@ -41,7 +41,7 @@ public final class ControllerOpen implements TemplateRule {
           && !HostForm.isLoopback(listener.bind().host())) {
         reporter
             .at(
-                place(reporter.bundle(), node, port),
+                findPortLocation(reporter.bundle(), node, port),
                 "every pod of the Kubernetes cluster can connect to the controller port %s of %s"
                     .formatted(port, node.workload().displayName()))
             .consequence("any pod can change topics, configuration and the quorum")
@@ -76,7 +76,7 @@ public final class ControllerOpen implements TemplateRule {
             && peer.itemsAt("ipBlock", "except").isEmpty();
   }
 
-  private static Place place(ManifestModel bundle, KafkaNode node, int port) {
+  private static Place findPortLocation(ManifestModel bundle, KafkaNode node, int port) {
     for (Service service : bundle.servicesOf(node.workload())) {
       for (Service.Port each : service.ports()) {
         if (each.port() == port) {

@@ -34,11 +34,11 @@ public final class ExternalAccessMismatch implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    List<Route> routes = Route.all(bundle);
+    List<Route> routes = Route.findAll(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
       Map<String, Forwarded> forwarded = new LinkedHashMap<>();
       for (KafkaNode node : cluster.brokers()) {
-        List<ExternalAccess> accesses = forClients(bundle, routes, node);
+        List<ExternalAccess> accesses = findClientAccesses(bundle, routes, node);
         boolean isReported = false;
         for (ExternalAccess access : accesses) {
           if (isForwarded(cluster, node, access, accesses)) {
@@ -46,13 +46,13 @@ public final class ExternalAccessMismatch implements LintRule {
                 .computeIfAbsent(
                     access.listener().name(), name -> new Forwarded(node, new TreeSet<>()))
                 .add(access);
-          } else if (!isReported && !mayBeUsed(bundle, node, access, accesses)) {
+          } else if (!isReported && !mayWorkForExternalClients(bundle, node, access, accesses)) {
             report(bundle, node, access, reporter);
             isReported = true;
           }
         }
         for (NodeListener listener : isReported ? List.<NodeListener>of() : node.listeners()) {
-          port(bundle, routes, node, listener, reporter);
+          checkAdvertisedAddress(bundle, routes, node, listener, reporter);
         }
       }
       forwarded.forEach((listener, each) -> report(bundle, listener, each, reporter));
@@ -61,7 +61,7 @@ public final class ExternalAccessMismatch implements LintRule {
       for (ExternalAccess route : ExternalAccess.httpRoutesTo(bundle, routes, node)) {
         reportHttpRoute(node, route, reporter);
       }
-      for (ExternalAccess access : forClients(bundle, routes, node)) {
+      for (ExternalAccess access : findClientAccesses(bundle, routes, node)) {
         if (access.object().is("IngressRouteTCP")) {
           checkTraefikRoute(access, reporter);
           TraefikHosts.check(access.object(), routes, reporter);
@@ -93,7 +93,7 @@ public final class ExternalAccessMismatch implements LintRule {
       KafkaCluster cluster, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
     NodeListener listener = access.listener();
     return listener.isAdvertisedAsLocalhost()
-        && (cluster.isSingle() || !node.mayBeBetweenNodes(listener))
+        && (cluster.isSingleNode() || !node.mayBeInterNodeListener(listener))
         && accesses.stream()
             .filter(each -> each.listener().equals(listener))
             .anyMatch(each -> each.port() == 0
@@ -106,19 +106,19 @@ public final class ExternalAccessMismatch implements LintRule {
         .at(
             forwarded.first.advertisedPlace(),
             "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
-                .formatted(listener, shown(forwarded.ports)))
+                .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
         .help("for other computers, " + advertiseHelp(bundle, listener))
         .about(listener);
   }
 
-  private static String shown(SortedSet<Integer> ports) {
+  private static String formatPorts(SortedSet<Integer> ports) {
     int first = ports.first();
     int last = ports.last();
     if (ports.size() > 2 && last - first == ports.size() - 1) {
       return first + " to " + last;
     }
-    return Texts.listed(ports.stream().map(String::valueOf).toList());
+    return Texts.joinWithAnd(ports.stream().map(String::valueOf).toList());
   }
 
   /**
@@ -136,18 +136,19 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns the Services, routes and host ports through which external clients reach a broker's
    * listeners.
    */
-  static List<ExternalAccess> forClients(ManifestModel bundle, List<Route> routes, KafkaNode node) {
-    List<ExternalAccess> all = ExternalAccess.to(bundle, routes, node);
+  static List<ExternalAccess> findClientAccesses(
+      ManifestModel bundle, List<Route> routes, KafkaNode node) {
+    List<ExternalAccess> all = ExternalAccess.findPathsTo(bundle, routes, node);
     // A hostPort may be meant for other brokers or be left over from a conversion tool. It
     // therefore counts as external access only if no listener advertises an external host.
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
-            .allMatch(each -> node.mayBeBetweenNodes(each) || node.advertisesOwnName(each));
+            .allMatch(each -> node.mayBeInterNodeListener(each) || node.advertisesOwnName(each));
     return all.stream()
         .filter(each -> !each.listener().isController())
         .filter(each -> each.type() != ExternalAccess.Type.HOST
-            || isHostless && !node.mayBeBetweenNodes(each.listener()))
+            || isHostless && !node.mayBeInterNodeListener(each.listener()))
         // The behaviour of an Ingress controller is known only if ssl-passthrough is set.
         .filter(each -> !each.object().is("Ingress") || each.port() > 0)
         .toList();
@@ -209,13 +210,13 @@ public final class ExternalAccessMismatch implements LintRule {
    * Reports an advertised port or host that no Service or route exposes. KK5010 covers ports in the
    * NodePort range.
    */
-  private static void port(
+  private static void checkAdvertisedAddress(
       ManifestModel bundle,
       List<Route> routes,
       KafkaNode node,
       NodeListener listener,
       Reporter reporter) {
-    List<ExternalAccess> accesses = ExternalAccess.to(bundle, routes, node).stream()
+    List<ExternalAccess> accesses = ExternalAccess.findPathsTo(bundle, routes, node).stream()
         .filter(each -> each.listener().equals(listener))
         .toList();
     ListenerAddress address = listener.advertised().orElse(null);
@@ -226,12 +227,12 @@ public final class ExternalAccessMismatch implements LintRule {
         || node.advertisesOwnName(listener)
         || listener.isAdvertisedAsLocalhost()
         || bundle.dns().resolve(address.host(), node.namespace()).isClusterInternal()
-        || address.host().isEmpty() && node.mayBeBetweenNodes(listener)
+        || address.host().isEmpty() && node.mayBeInterNodeListener(listener)
         || isOpenedByProxy(bundle, address.port())) {
       return;
     }
     ExternalAccess access = accesses.get(0);
-    if (accesses.stream().anyMatch(each -> mayOpen(each, address.port()))) {
+    if (accesses.stream().anyMatch(each -> mayExposePort(each, address.port()))) {
       if (reporter.hasAll(access.object().kind()) && isUnrouted(routes, accesses, address.host())) {
         reporter
             .at(
@@ -289,7 +290,7 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns whether the external access may expose a port. A LoadBalancer Service also has node
    * ports.
    */
-  private static boolean mayOpen(ExternalAccess access, int port) {
+  private static boolean mayExposePort(ExternalAccess access, int port) {
     return access.port() == 0
         || access.port() == port
         || access.object().is("Service") && NodePortRange.isInRange(port);
@@ -310,11 +311,11 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns whether external clients may be able to use at least one listener that the Service or
    * route exposes. One is enough, because the remaining ports may be meant for other brokers.
    */
-  private static boolean mayBeUsed(
+  private static boolean mayWorkForExternalClients(
       ManifestModel bundle, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
     return accesses.stream()
         .filter(each -> each.object().equals(access.object()))
-        .anyMatch(each -> mayBeUsed(bundle, node, each.listener()));
+        .anyMatch(each -> mayWorkForExternalClients(bundle, node, each.listener()));
   }
 
   /**
@@ -322,7 +323,8 @@ public final class ExternalAccessMismatch implements LintRule {
    * true if an inter-broker listener is advertised as localhost, because KK5002 already reports
    * that address, as well as bare pod names.
    */
-  private static boolean mayBeUsed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static boolean mayWorkForExternalClients(
+      ManifestModel bundle, KafkaNode node, NodeListener listener) {
     if (node.advertisesOwnName(listener)) {
       // With hostNetwork, the pod has the host name of its Kubernetes node.
       return node.workload().isOnHostNetwork();
@@ -333,7 +335,7 @@ public final class ExternalAccessMismatch implements LintRule {
     String host = listener.advertised().map(ListenerAddress::host).orElse("");
     ResolvedHost target = bundle.dns().resolve(host, node.namespace());
     return target.kind() == ResolvedHost.Kind.LOOPBACK
-        ? UnresolvableAdvertisedHost.hasPeers(bundle, node) && node.mayBeBetweenNodes(listener)
+        ? UnresolvableAdvertisedHost.hasPeers(bundle, node) && node.mayBeInterNodeListener(listener)
         : !target.isClusterInternal();
   }
 
@@ -347,10 +349,10 @@ public final class ExternalAccessMismatch implements LintRule {
    */
   private static boolean isUnadvertised(KafkaNode node, NodeListener listener) {
     return listener.advertised().isEmpty()
-        && !node.mayBeBetweenNodes(listener)
+        && !node.mayBeInterNodeListener(listener)
         && node.declared().complete()
         && node.declared()
-            .explicit("advertised.listeners")
+            .findExplicit("advertised.listeners")
             .filter(option -> option.value().isPresent() && !option.addresses().isEmpty())
             .isPresent();
   }
@@ -363,7 +365,7 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean isExposed = bundle.context().isGenerated()
         ? address.port() != listener.bind().port()
             || !bundle.dns().resolve(address.host(), "").refersTo(node.workload())
-        : address.host().isEmpty() && !node.mayBeBetweenNodes(listener);
+        : address.host().isEmpty() && !node.mayBeInterNodeListener(listener);
     String fault = address.host().isEmpty()
         ? "advertised without a host, and so by the name of the pod"
         : "advertised as " + address.host() + ":" + address.port();
@@ -379,7 +381,8 @@ public final class ExternalAccessMismatch implements LintRule {
       consequence = CONNECT + ", and reach no broker";
       // Some clouds make pod IP addresses reachable from outside the cluster.
       mayWork = address.port() == listener.bind().port()
-          && (access.type() != ExternalAccess.Type.NODE_PORT || node.mayBeBetweenNodes(listener));
+          && (access.type() != ExternalAccess.Type.NODE_PORT
+              || node.mayBeInterNodeListener(listener));
     }
     reporter
         .at(

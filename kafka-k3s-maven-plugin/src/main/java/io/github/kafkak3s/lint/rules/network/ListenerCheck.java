@@ -44,12 +44,12 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       for (NodeListener other : before) {
         if (other.name().equals(listener.name())) {
           report(
-              place(LISTENERS),
+              locationOfProperty(LISTENERS),
               "two listeners are named " + listener.name(),
               "give them different names");
         } else if (shareSocket(other.bind(), listener.bind())) {
           report(
-              place(LISTENERS),
+              locationOfProperty(LISTENERS),
               "the listeners %s and %s both use port %s"
                   .formatted(other.name(), listener.name(), listener.bind().port()),
               "set a different port for each listener");
@@ -72,11 +72,11 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     for (JvmPort port : JvmPort.of(node)) {
       Optional<NodeListener> listener = node.listenerAt(port.number());
       if (listener.isPresent()) {
-        clash(port, "the listener " + listener.get().name());
+        reportPortConflict(port, "the listener " + listener.get().name());
       }
       for (JvmPort other : before) {
         if (other.number() == port.number() && other.owner() != port.owner()) {
-          clash(port, other.owner().displayName());
+          reportPortConflict(port, other.owner().displayName());
           break;
         }
       }
@@ -84,7 +84,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private void clash(JvmPort port, String other) {
+  private void reportPortConflict(JvmPort port, String other) {
     reporter
         .at(
             port.place(),
@@ -98,16 +98,16 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     for (NodeListener listener : node.listeners()) {
       if (listener.isController() && !node.isController()) {
         report(
-            place(LISTENERS),
+            locationOfProperty(LISTENERS),
             "%s is only a broker, but listens on %s, which is in %s"
                 .formatted(node.podName(), listener.name(), CONTROLLERS),
             "remove the listener, or add controller to process.roles");
       } else if (!listener.isController()
           && !node.isBroker()
-          && node.declared().explicit(CONTROLLERS).isPresent()
+          && node.declared().findExplicit(CONTROLLERS).isPresent()
           && node.declared().list(CONTROLLERS).isPresent()) {
         report(
-            place(LISTENERS),
+            locationOfProperty(LISTENERS),
             "%s is only a controller, but listens on %s, which is not in %s"
                 .formatted(node.podName(), listener.name(), CONTROLLERS),
             "remove the listener, or add it to controller.listener.names");
@@ -116,31 +116,31 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private void checkProtocolMap() {
-    Optional<NodeOption> written = node.declared().explicit(MAP);
+    Optional<NodeOption> written = node.declared().findExplicit(MAP);
     Optional<List<String>> pairs = node.declared().list(MAP);
     // Without a protocol map, the check needs the controller listener names. KK4009 reports them if
     // they are missing.
     boolean isKnown = written.isPresent()
         || node.declared().lacks(MAP)
             && node.image() != KafkaImage.BITNAMI
-            && (!node.isController() || !controllers().isEmpty());
+            && (!node.isController() || !controllerListenerNames().isEmpty());
     if (!isKnown || pairs.isEmpty()) {
       return;
     }
     Set<String> mapped = new HashSet<>();
     for (String pair : pairs.get()) {
-      String protocol = upper(pair.substring(pair.lastIndexOf(':') + 1).trim());
+      String protocol = toUpperCase(pair.substring(pair.lastIndexOf(':') + 1).trim());
       if (written.isPresent()
           && pair.indexOf(':') > 0
-          && SecurityProtocol.named(protocol).isEmpty()) {
+          && SecurityProtocol.findByName(protocol).isEmpty()) {
         report(
-            place(MAP),
+            locationOfProperty(MAP),
             "%s contains %s, but %s is not a security protocol"
                 .formatted(MAP, pair.trim(), protocol),
             "use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL after the colon");
         return;
       }
-      mapped.add(upper(pair.substring(0, Math.max(pair.indexOf(':'), 0)).trim()));
+      mapped.add(toUpperCase(pair.substring(0, Math.max(pair.indexOf(':'), 0)).trim()));
     }
     List<String> names = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
@@ -150,8 +150,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       }
     }
     if (written.isPresent()) {
-      for (String name : controllers()) {
-        if (!names.contains(name) && SecurityProtocol.named(name).isEmpty()) {
+      for (String name : controllerListenerNames()) {
+        if (!names.contains(name) && SecurityProtocol.findByName(name).isEmpty()) {
           names.add(name);
           break;
         }
@@ -161,7 +161,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     if (!names.isEmpty()) {
       String name = names.get(0);
       report(
-          place(written.isPresent() ? MAP : LISTENERS),
+          locationOfProperty(written.isPresent() ? MAP : LISTENERS),
           written.isPresent()
               ? "%s has no protocol for the listener %s".formatted(MAP, name)
               : "the listener name %s is not a security protocol, and %s is not set"
@@ -171,12 +171,12 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private void checkAdvertisedListeners() {
-    List<String> listeners = names(LISTENERS);
-    List<String> unknown = new ArrayList<>(names(ADVERTISED));
+    List<String> listeners = listenerNamesIn(LISTENERS);
+    List<String> unknown = new ArrayList<>(listenerNamesIn(ADVERTISED));
     unknown.removeAll(listeners);
     if (!unknown.isEmpty()) {
       report(
-          place(ADVERTISED),
+          locationOfProperty(ADVERTISED),
           "%s contains %s, but listeners has only %s"
               .formatted(ADVERTISED, unknown.get(0), String.join(", ", listeners)),
           "add %s to listeners, or correct the name".formatted(unknown.get(0)));
@@ -184,11 +184,11 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   private void checkInterBrokerListener() {
-    Optional<NodeOption> written = node.declared().explicit(INTER_BROKER);
-    Optional<NodeOption> protocol = node.declared().explicit(PROTOCOL);
+    Optional<NodeOption> written = node.declared().findExplicit(INTER_BROKER);
+    Optional<NodeOption> protocol = node.declared().findExplicit(PROTOCOL);
     if (written.isPresent() && protocol.isPresent()) {
       report(
-          place(PROTOCOL),
+          locationOfProperty(PROTOCOL),
           "%s and %s are both set".formatted(INTER_BROKER, PROTOCOL),
           "remove " + PROTOCOL);
       return;
@@ -202,9 +202,9 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     if (!isKnown || value.isEmpty()) {
       return;
     }
-    String name = upper(value.get().trim());
-    Place place =
-        place(written.isPresent() ? INTER_BROKER : protocol.isPresent() ? PROTOCOL : LISTENERS);
+    String name = toUpperCase(value.get().trim());
+    Place place = locationOfProperty(
+        written.isPresent() ? INTER_BROKER : protocol.isPresent() ? PROTOCOL : LISTENERS);
     String setting = written.isPresent()
         ? "%s is %s".formatted(INTER_BROKER, name)
         : "%s is not set and defaults to %s".formatted(INTER_BROKER, name);
@@ -214,8 +214,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         usable.add(listener.name());
       }
     }
-    List<String> advertised = names(ADVERTISED);
-    if (controllers().contains(name)) {
+    List<String> advertised = listenerNamesIn(ADVERTISED);
+    if (controllerListenerNames().contains(name)) {
       report(
           place,
           "%s, which is the controllers' listener".formatted(setting),
@@ -226,11 +226,11 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
           "%s, but the listeners of %s are %s"
               .formatted(setting, node.podName(), String.join(", ", usable)),
           "set %s to one of them".formatted(INTER_BROKER));
-    } else if (node.declared().explicit(ADVERTISED).isPresent()
+    } else if (node.declared().findExplicit(ADVERTISED).isPresent()
         && !advertised.isEmpty()
         && !advertised.contains(name)) {
       report(
-          place(ADVERTISED),
+          locationOfProperty(ADVERTISED),
           "%s, but advertised.listeners has only %s"
               .formatted(setting, String.join(", ", advertised)),
           "add %s to advertised.listeners".formatted(name));
@@ -246,16 +246,16 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
       String option = "sasl.mechanism.%s.protocol"
           .formatted(listener.isController() ? "controller" : "inter.broker");
       Optional<String> mechanism = node.declared().value(option).map(String::trim);
-      boolean isWrong = node.isBetweenNodes(listener)
+      boolean isWrong = node.isInterNodeListener(listener)
           && listener.isSasl()
           && node.image() != KafkaImage.BITNAMI
           && mechanism.isPresent()
           && (!listener.isController() || node.declared().lacks(option));
       Optional<List<String>> enabled = isWrong ? node.mechanisms(listener) : Optional.empty();
       if (enabled.isPresent() && !enabled.get().contains(mechanism.get())) {
-        boolean isExplicit = node.declared().explicit(option).isPresent();
+        boolean isExplicit = node.declared().findExplicit(option).isPresent();
         report(
-            place(isExplicit ? option : LISTENERS),
+            locationOfProperty(isExplicit ? option : LISTENERS),
             "%s is %s, but the listener %s of %s accepts only %s"
                 .formatted(
                     option + (isExplicit ? "" : " (by default)"),
@@ -268,19 +268,19 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private List<String> controllers() {
+  private List<String> controllerListenerNames() {
     return node.declared().list(CONTROLLERS).orElse(List.of()).stream()
-        .map(ListenerCheck::upper)
+        .map(ListenerCheck::toUpperCase)
         .toList();
   }
 
-  private List<String> names(String option) {
+  private List<String> listenerNamesIn(String option) {
     List<ListenerAddress> addresses =
         node.declared().withDefaults(option).map(NodeOption::addresses).orElse(List.of());
     return addresses.stream().map(ListenerAddress::name).toList();
   }
 
-  private Place place(String option) {
+  private Place locationOfProperty(String option) {
     Optional<NodeOption> fact = node.declared().withDefaults(option);
     return fact.isPresent() ? fact.get().keyPlace() : node.declared().placeOfAbsent();
   }
@@ -292,7 +292,7 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
         .help(help);
   }
 
-  private static String upper(String text) {
+  private static String toUpperCase(String text) {
     return text.toUpperCase(Locale.ROOT);
   }
 }

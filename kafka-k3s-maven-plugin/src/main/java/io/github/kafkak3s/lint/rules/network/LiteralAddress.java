@@ -32,7 +32,7 @@ public final class LiteralAddress implements LintRule {
     for (KafkaNode node : bundle.nodes()) {
       for (NodeListener listener : node.listeners()) {
         String host = listener.advertised().map(ListenerAddress::host).orElse("");
-        if (isUnstable(bundle, host)) {
+        if (isUnstableIpAddress(bundle, host)) {
           report(
               reporter,
               node.advertisedPlace(),
@@ -41,7 +41,7 @@ public final class LiteralAddress implements LintRule {
         }
       }
       for (Voter voter : node.voterList()) {
-        if (isUnstable(bundle, voter.host())) {
+        if (isUnstableIpAddress(bundle, voter.host())) {
           Place place = node.voters().orElseThrow().option().keyPlace();
           report(reporter, place, "the voter list contains the IP address " + voter.host());
           break;
@@ -50,9 +50,9 @@ public final class LiteralAddress implements LintRule {
     }
   }
 
-  private static boolean isUnstable(ManifestModel bundle, String host) {
+  private static boolean isUnstableIpAddress(ManifestModel bundle, String host) {
     HostForm form = HostForm.of(host);
-    return (form == HostForm.IPV4 || form == HostForm.IPV6) && !isAssigned(bundle, host);
+    return (form == HostForm.IPV4 || form == HostForm.IPV6) && !isStaticallyAssigned(bundle, host);
   }
 
   /**
@@ -60,7 +60,7 @@ public final class LiteralAddress implements LintRule {
    * Service ({@code clusterIP}, {@code loadBalancerIP}, {@code externalIPs}, or an annotation for
    * MetalLB, Cilium or kube-vip) or in a custom resource such as an IPAddressPool or Gateway.
    */
-  private static boolean isAssigned(ManifestModel bundle, String host) {
+  private static boolean isStaticallyAssigned(ManifestModel bundle, String host) {
     for (K8sObject object : bundle.set().objects()) {
       if (object.is("Service") || !ApiGroups.isBuiltIn(object.group())) {
         for (YamlScalar scalar : object.node().scalarsAt()) {

@@ -33,11 +33,11 @@ public final class NetworkPolicyBlocks implements LintRule {
       checkPeerTraffic(view, cluster, reporter);
     }
     for (KafkaNode node : bundle.firstNodes()) {
-      Optional<PolicyView.Block> block = view.blockingDns(node.workload());
+      Optional<PolicyView.Block> block = view.findDnsBlock(node.workload());
       Optional<String> needed =
           block.isPresent() ? PodDns.requiredClusterHost(bundle, node) : Optional.empty();
       if (needed.isPresent()) {
-        dns(
+        reportBlockedDns(
                 reporter,
                 block.get(),
                 node.workload(),
@@ -57,9 +57,9 @@ public final class NetworkPolicyBlocks implements LintRule {
       }
     }
     for (ScrapedPort port : ScrapedPort.all(bundle)) {
-      Optional<PolicyView.Block> block = view.blockingOtherPods(port.workload(), port.number());
+      Optional<PolicyView.Block> block = view.findBlockForOtherPods(port.workload(), port.number());
       if (block.isPresent()) {
-        scraped(block.get().policy(), port, bundle.context().isGenerated(), reporter);
+        reportBlockedScrape(block.get().policy(), port, bundle.context().isGenerated(), reporter);
       }
     }
   }
@@ -69,17 +69,18 @@ public final class NetworkPolicyBlocks implements LintRule {
     String consequence = "the pods cannot connect to Kafka";
     List<BootstrapUse> uses = BootstrapUse.of(view.bundle(), client);
     for (BootstrapUse use : uses) {
-      view.blocking(client, use.target(), use.port())
+      view.findBlock(client, use.target(), use.port())
           .ifPresent(block -> report(
               reporter, block, client, use.target(), "port %s".formatted(use.port()), consequence));
     }
     if (!uses.isEmpty()) {
-      view.blockingDns(client)
-          .ifPresent(block -> dns(reporter, block, client, uses.get(0).host(), consequence));
+      view.findDnsBlock(client)
+          .ifPresent(
+              block -> reportBlockedDns(reporter, block, client, uses.get(0).host(), consequence));
     }
   }
 
-  private static void scraped(
+  private static void reportBlockedScrape(
       NetworkPolicy policy, ScrapedPort port, boolean isOurs, Reporter reporter) {
     reporter
         .at(
@@ -90,7 +91,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                     port.number(),
                     port.workload().displayName(),
                     port.scraper()))
-        .latent()
+        .markLatent()
         .impact(Impact.OTHER)
         .consequence("Prometheus gets \"connection refused\" and shows the target as down")
         .help(
@@ -113,15 +114,15 @@ public final class NetworkPolicyBlocks implements LintRule {
         return;
       }
       if (!listener.isController() && !HostForm.isLoopback(listener.bind().host())) {
-        if (view.blockingOtherPods(node.workload(), listener.bind().port()).isEmpty()) {
+        if (view.findBlockForOtherPods(node.workload(), listener.bind().port()).isEmpty()) {
           open++;
-        } else if (closed == null || node.isBetweenBrokers(closed)) {
+        } else if (closed == null || node.isInterBrokerListener(closed)) {
           closed = listener;
         }
       }
     }
     if (closed != null && (open == 0 || isExposedToClients(view.bundle(), node, closed))) {
-      NetworkPolicy policy = view.blockingOtherPods(
+      NetworkPolicy policy = view.findBlockForOtherPods(
               node.workload(), closed.bind().port())
           .orElseThrow()
           .policy();
@@ -151,27 +152,27 @@ public final class NetworkPolicyBlocks implements LintRule {
   /** Returns whether a Service exposes the listener and it is not the inter-broker listener. */
   private static boolean isExposedToClients(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    return !node.isBetweenBrokers(listener)
+    return !node.isInterBrokerListener(listener)
         && bundle.servicesOf(node.workload()).stream()
             .flatMap(service -> service.ports().stream())
             .anyMatch(port -> node.listenerAt(port).equals(Optional.of(listener)));
   }
 
   private static void checkPeerTraffic(PolicyView view, KafkaCluster cluster, Reporter reporter) {
-    Map<Workload, Integer> nodes = pods(cluster.nodes());
-    Map<Workload, Integer> brokers = pods(cluster.brokers());
+    Map<Workload, Integer> nodes = countPodsByWorkload(cluster.nodes());
+    Map<Workload, Integer> brokers = countPodsByWorkload(cluster.brokers());
     Set<String> seen = new HashSet<>();
     for (KafkaNode target : cluster.nodes()) {
       for (NodeListener listener : target.listeners()) {
         int port = listener.bind().port();
         Map<Workload, Integer> sources = listener.isController() ? nodes : brokers;
-        if (target.isBetweenNodes(listener)
+        if (target.isInterNodeListener(listener)
             && seen.add(target.workload().object().place() + " " + port)) {
           for (Map.Entry<Workload, Integer> source : sources.entrySet()) {
             boolean isAlone = source.getKey().equals(target.workload()) && source.getValue() == 1;
             Optional<PolicyView.Block> block = isAlone
                 ? Optional.empty()
-                : view.blocking(source.getKey(), target.workload(), port);
+                : view.findBlock(source.getKey(), target.workload(), port);
             if (block.isPresent()) {
               report(
                       reporter,
@@ -192,7 +193,7 @@ public final class NetworkPolicyBlocks implements LintRule {
     }
   }
 
-  private static Map<Workload, Integer> pods(List<KafkaNode> nodes) {
+  private static Map<Workload, Integer> countPodsByWorkload(List<KafkaNode> nodes) {
     Map<Workload, Integer> pods = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       pods.put(node.workload(), pods.getOrDefault(node.workload(), 0) + 1);
@@ -221,7 +222,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         .help("add a rule for these pods and this port to spec." + block.direction());
   }
 
-  private static Reporter.FindingBuilder dns(
+  private static Reporter.FindingBuilder reportBlockedDns(
       Reporter reporter,
       PolicyView.Block block,
       Workload workload,

@@ -13,10 +13,10 @@ import java.util.List;
 public final class NoBootstrapService implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.isSingle() || cluster.isZooKeeper() || !reporter.hasAll("Service")) {
+    if (cluster.isSingleNode() || cluster.isZooKeeper() || !reporter.hasAll("Service")) {
       return;
     }
-    List<Service> services = NoExternalAccess.services(reporter.bundle(), cluster);
+    List<Service> services = NoExternalAccess.findBrokerServices(reporter.bundle(), cluster);
     boolean headlessOnly = !services.isEmpty() && services.stream().allMatch(Service::isHeadless);
     if (headlessOnly) {
       Service first = services.get(0);

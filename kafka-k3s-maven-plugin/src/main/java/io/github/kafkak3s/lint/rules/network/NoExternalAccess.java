@@ -17,11 +17,11 @@ public final class NoExternalAccess implements LintRule {
     if (!reporter.hasAll("Service")) {
       return;
     }
-    List<Route> routes = Route.all(bundle);
+    List<Route> routes = Route.findAll(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
-      List<Service> services = services(bundle, cluster);
+      List<Service> services = findBrokerServices(bundle, cluster);
       boolean isOpen = cluster.brokers().stream()
-          .flatMap(broker -> ExternalAccess.to(bundle, routes, broker).stream())
+          .flatMap(broker -> ExternalAccess.findPathsTo(bundle, routes, broker).stream())
           .anyMatch(access -> !access.listener().isController());
       if (!services.isEmpty() && !isOpen) {
         reporter
@@ -36,7 +36,7 @@ public final class NoExternalAccess implements LintRule {
   }
 
   /** Returns the Services that select the brokers of a cluster. */
-  static List<Service> services(ManifestModel bundle, KafkaCluster cluster) {
+  static List<Service> findBrokerServices(ManifestModel bundle, KafkaCluster cluster) {
     return cluster.brokers().stream()
         .map(KafkaNode::workload)
         .distinct()

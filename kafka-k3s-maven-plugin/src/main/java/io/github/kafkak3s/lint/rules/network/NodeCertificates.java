@@ -48,21 +48,22 @@ public final class NodeCertificates {
     Stream.concat(Stream.of(node.container()), node.workload().initContainers().stream())
         .flatMap(container -> container.mounts().stream())
         .map(Container.Mount::volume)
-        .forEach(volume -> secrets.addAll(SecretVolumes.names(node.workload(), volume)));
+        .forEach(volume -> secrets.addAll(SecretVolumes.secretNamesIn(node.workload(), volume)));
     return bundle.set().ofKind("Certificate").stream()
         .filter(object -> object.group().equals("cert-manager.io"))
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), node.namespace()))
-        .filter(object -> secrets.contains(secret(object)))
+        .filter(object -> secrets.contains(secretNameOf(object)))
         .filter(NodeCertificates::isServerCertificate)
-        .sorted(Comparator.comparing((K8sObject object) -> !secret(object).contains(node.podName()))
-            .thenComparing(object -> !isKeyStoreSecret(node, secret(object))))
+        .sorted(Comparator.comparing(
+                (K8sObject object) -> !secretNameOf(object).contains(node.podName()))
+            .thenComparing(object -> !isKeyStoreSecret(node, secretNameOf(object))))
         .toList();
   }
 
   /** Returns the server certificates that a node's {@code ssl.keystore.*} properties refer to. */
-  public static List<K8sObject> usedAsKeyStore(ManifestModel bundle, KafkaNode node) {
+  public static List<K8sObject> findKeyStoreCertificates(ManifestModel bundle, KafkaNode node) {
     return of(bundle, node).stream()
-        .filter(certificate -> isKeyStoreSecret(node, secret(certificate)))
+        .filter(certificate -> isKeyStoreSecret(node, secretNameOf(certificate)))
         .toList();
   }
 
@@ -79,14 +80,15 @@ public final class NodeCertificates {
         && (!usages.contains("client auth") || usages.contains("server auth"));
   }
 
-  private static String secret(K8sObject certificate) {
+  private static String secretNameOf(K8sObject certificate) {
     return certificate.node().textAt("spec", "secretName");
   }
 
   /** Returns whether an {@code ssl.keystore.*} property refers to a file from the given Secret. */
   private static boolean isKeyStoreSecret(KafkaNode node, String secret) {
     return node.container().mounts().stream()
-        .filter(mount -> SecretVolumes.names(node.workload(), mount.volume()).contains(secret))
+        .filter(mount ->
+            SecretVolumes.secretNamesIn(node.workload(), mount.volume()).contains(secret))
         .anyMatch(mount -> node.effective().all().stream()
             .filter(fact -> fact.name().contains("ssl.keystore."))
             .map(NodeOption::raw)
@@ -95,16 +97,16 @@ public final class NodeCertificates {
   }
 
   /** Returns the subject of a Certificate, or empty if it cannot be parsed. */
-  public static Optional<X500Principal> subject(K8sObject object) {
+  public static Optional<X500Principal> parseSubject(K8sObject object) {
     YamlMap certificate = object.node();
     String literal = certificate.textAt("spec", "literalSubject");
     List<String> parts = new ArrayList<>();
-    add(parts, "SERIALNUMBER", certificate.textAt("spec", "subject", "serialNumber"));
-    add(parts, "CN", certificate.textAt("spec", "commonName"));
+    addAttribute(parts, "SERIALNUMBER", certificate.textAt("spec", "subject", "serialNumber"));
+    addAttribute(parts, "CN", certificate.textAt("spec", "commonName"));
     for (String[] attribute : ATTRIBUTES) {
       List<String> values = new ArrayList<>();
       for (YamlNode value : certificate.itemsAt("spec", "subject", attribute[0])) {
-        add(values, attribute[1], value.textAt());
+        addAttribute(values, attribute[1], value.textAt());
       }
       if (!values.isEmpty()) {
         parts.add(String.join("+", values));
@@ -117,14 +119,14 @@ public final class NodeCertificates {
     }
   }
 
-  private static void add(List<String> parts, String type, String value) {
+  private static void addAttribute(List<String> parts, String type, String value) {
     if (!value.isEmpty()) {
-      parts.add(type + "=" + escaped(value));
+      parts.add(type + "=" + escapeDistinguishedName(value));
     }
   }
 
   /** Escapes the characters that are special in a distinguished name (RFC 2253, section 2.4). */
-  private static String escaped(String value) {
+  private static String escapeDistinguishedName(String value) {
     String escaped = value.replaceAll("[,+\"\\\\<>;=]", "\\\\$0");
     return escaped.startsWith("#") || escaped.startsWith(" ") ? "\\" + escaped : escaped;
   }

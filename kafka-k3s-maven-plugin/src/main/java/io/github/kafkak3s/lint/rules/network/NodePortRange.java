@@ -32,11 +32,11 @@ public final class NodePortRange implements LintRule {
     boolean isRejected = false;
     for (Service service : bundle.services()) {
       for (Service.Port port : service.ports()) {
-        int number = Ports.number(port.node().textAt("nodePort"));
+        int number = Ports.parsePort(port.node().textAt("nodePort"));
         if (number > 0) {
           opened.add(number);
           NodePortUse own = new NodePortUse(service, port.node().placeOf("nodePort"));
-          isRejected |= isRejected(own, port, number, taken, reporter);
+          isRejected |= reportIfRejected(own, port, number, taken, reporter);
         }
       }
     }
@@ -46,13 +46,13 @@ public final class NodePortRange implements LintRule {
     for (KafkaCluster cluster : bundle.clusters()) {
       Set<String> names = exposedListeners(bundle, cluster, opened);
       for (KafkaNode broker : cluster.brokers()) {
-        List<ExternalAccess> accesses = ExternalAccess.to(bundle, List.of(), broker);
+        List<ExternalAccess> accesses = ExternalAccess.findPathsTo(bundle, List.of(), broker);
         for (NodeListener listener : broker.listeners()) {
           int port = listener.advertised().map(ListenerAddress::port).orElse(0);
           if (!isInRange(port) || port == listener.bind().port()) {
             continue;
           }
-          Optional<ExternalAccess> other = otherPort(listener, port, accesses);
+          Optional<ExternalAccess> other = findAccessWithMismatchedPort(listener, port, accesses);
           // Skip listeners that are advertised as localhost, because KK5017 reports them.
           if (other.isPresent() && !listener.isAdvertisedAsLocalhost()) {
             report(broker, other.get(), reporter);
@@ -68,7 +68,7 @@ public final class NodePortRange implements LintRule {
    * Returns the external access to a listener if none of its node ports matches the advertised
    * port.
    */
-  private static Optional<ExternalAccess> otherPort(
+  private static Optional<ExternalAccess> findAccessWithMismatchedPort(
       NodeListener listener, int advertised, List<ExternalAccess> accesses) {
     Optional<ExternalAccess> other = Optional.empty();
     for (ExternalAccess access : accesses) {
@@ -112,7 +112,7 @@ public final class NodePortRange implements LintRule {
   /** The Service that uses a node port, and the source location of that port. */
   private record NodePortUse(Service service, Place place) {}
 
-  private static boolean isRejected(
+  private static boolean reportIfRejected(
       NodePortUse own,
       Service.Port port,
       int number,

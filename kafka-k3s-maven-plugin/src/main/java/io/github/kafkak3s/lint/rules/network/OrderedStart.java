@@ -18,7 +18,7 @@ public final class OrderedStart implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     K8sObject object = node.workload().object();
-    Optional<Probe> probe = Readiness.waitsForQuorum(node);
+    Optional<Probe> probe = Readiness.findProbeThatNeedsQuorum(node);
     String policy = object.node().textAt("spec", FIELD);
     boolean isOrdered = policy.isEmpty() || policy.equals("OrderedReady");
     if (!object.is("StatefulSet")
@@ -46,7 +46,7 @@ public final class OrderedStart implements TemplateRule {
           .help("set podManagementPolicy: Parallel; in a running cluster, delete the StatefulSet "
               + "with --cascade=orphan first, since the field cannot be changed")
           .related(probe.get().place(), "this probe passes only with a quorum")
-          .related(node.voters().get().option().givenAt(), "the voters");
+          .related(node.voters().get().option().definitionPlace(), "the voters");
     }
   }
 }

@@ -28,7 +28,7 @@ public final class PeersNotPublished implements TemplateRule {
                     isAlone ? "pod" : "pods",
                     node.workload().displayName(),
                     isAlone ? "needs" : "need"))
-        .related(node.voters().orElseThrow().option().givenAt(), "the voters")
+        .related(node.voters().orElseThrow().option().definitionPlace(), "the voters")
         .consequence(
             isAlone
                 ? "the broker connects to its controller by the address in the voter list, which "

@@ -45,7 +45,7 @@ final class PodDns {
     }
     for (KafkaNode peer : bundle.nodesOf(node.workload())) {
       for (NodeListener listener : peer.listeners()) {
-        if (!peer.equals(node) && peer.isBetweenBrokers(listener)) {
+        if (!peer.equals(node) && peer.isInterBrokerListener(listener)) {
           hosts.add(listener.advertised().map(ListenerAddress::host).orElse(""));
         }
       }

@@ -22,10 +22,10 @@ public final class PrivateKeyForm implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaNode node : bundle.firstNodes()) {
       for (K8sObject certificate : NodeCertificates.of(bundle, node)) {
-        Optional<NodeOption> key = key(node, certificate);
+        Optional<NodeOption> key = findPemKeyProperty(node, certificate);
         if (isPkcs1(certificate)
             && key.isPresent()
-            && !isConverted(node)
+            && !mayConvertKey(node)
             && (node.reloadsCertificates()
                 || node.listeners().stream().allMatch(node::loadsStores))) {
           reporter
@@ -48,7 +48,7 @@ public final class PrivateKeyForm implements LintRule {
   }
 
   /** Returns the property that makes a node read a certificate's private key as PEM. */
-  private static Optional<NodeOption> key(KafkaNode node, K8sObject certificate) {
+  private static Optional<NodeOption> findPemKeyProperty(KafkaNode node, K8sObject certificate) {
     for (NodeOption fact : node.declared().all()) {
       if (isPem(node, fact.name())
           && NamedFiles.of(node.declared(), fact).stream()
@@ -87,10 +87,10 @@ public final class PrivateKeyForm implements LintRule {
                 .equals(certificate.node().textAt("spec", "secretName")));
   }
 
-  private static boolean isConverted(KafkaNode node) {
+  private static boolean mayConvertKey(KafkaNode node) {
     List<String> texts = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
-      run.scripts().forEach(script -> texts.add(script.text().shown("")));
+      run.scripts().forEach(script -> texts.add(script.text().renderWithPlaceholder("")));
       run.container().commandLine().forEach(word -> texts.add(word.text()));
     }
     return texts.stream().anyMatch(text -> CONVERTERS.stream().anyMatch(text::contains));

@@ -21,7 +21,7 @@ final class RenewedAuthority {
 
   /** Checks the root CA of a Kafka node's certificate, if the bundle contains the whole chain. */
   static void check(K8sObject certificate, ManifestModel bundle, Reporter reporter) {
-    root(certificate, bundle.set().objects()).ifPresent(root -> check(root, reporter));
+    findRootCa(certificate, bundle.set().objects()).ifPresent(root -> check(root, reporter));
   }
 
   private static void check(K8sObject root, Reporter reporter) {
@@ -40,7 +40,7 @@ final class RenewedAuthority {
               + " can no longer connect")
           .help(help);
     } else if (duration.isEmpty()
-        || Durations.seconds(duration).orElse(Long.MAX_VALUE)
+        || Durations.parseSeconds(duration).orElse(Long.MAX_VALUE)
             < IssuerReference.MIN_CA_LIFETIME.toSeconds()) {
       reporter
           .at(
@@ -55,9 +55,9 @@ final class RenewedAuthority {
   }
 
   /** Follows {@code ca} issuers up to the Certificate that a {@code selfSigned} issuer signs. */
-  private static Optional<K8sObject> root(K8sObject certificate, List<K8sObject> objects) {
+  private static Optional<K8sObject> findRootCa(K8sObject certificate, List<K8sObject> objects) {
     Set<K8sObject> visited = new HashSet<>();
-    Optional<K8sObject> current = authorityOf(certificate, objects);
+    Optional<K8sObject> current = findIssuingCa(certificate, objects);
     while (current.isPresent() && visited.add(current.get())) {
       if (IssuerReference.of(current.get())
           .findIn(objects)
@@ -65,13 +65,13 @@ final class RenewedAuthority {
           .isPresent()) {
         return current;
       }
-      current = authorityOf(current.get(), objects);
+      current = findIssuingCa(current.get(), objects);
     }
     return Optional.empty();
   }
 
   /** Returns the Certificate that provides the Secret of a certificate's {@code ca} issuer. */
-  private static Optional<K8sObject> authorityOf(K8sObject certificate, List<K8sObject> objects) {
+  private static Optional<K8sObject> findIssuingCa(K8sObject certificate, List<K8sObject> objects) {
     IssuerReference reference = IssuerReference.of(certificate);
     return reference
         .findIn(objects)

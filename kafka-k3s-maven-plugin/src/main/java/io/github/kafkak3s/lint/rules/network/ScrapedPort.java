@@ -29,23 +29,23 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
     List<ScrapedPort> ports = new ArrayList<>();
     for (K8sObject object : bundle.set().objects()) {
       switch (object.kind()) {
-        case "PodMonitor", "VMPodScrape" -> ofPods(bundle, object, ports);
-        case "ServiceMonitor", "VMServiceScrape" -> ofServices(bundle, object, ports);
+        case "PodMonitor", "VMPodScrape" -> addPodMonitorPorts(bundle, object, ports);
+        case "ServiceMonitor", "VMServiceScrape" -> addServiceMonitorPorts(bundle, object, ports);
         default -> {}
       }
     }
     for (Workload workload : bundle.workloads()) {
       Map<String, String> annotations =
-          K8sObject.texts(workload.template().at("metadata", "annotations"));
+          K8sObject.toStringMap(workload.template().at("metadata", "annotations"));
       List<String> declared = new ArrayList<>();
       for (Container container : workload.containers()) {
         for (YamlNode port : container.node().itemsAt("ports")) {
           declared.add(port.textAt("containerPort"));
         }
       }
-      annotated(annotations, declared, workload.object(), workload, ports);
+      addAnnotatedPort(annotations, declared, workload.object(), workload, ports);
       for (Service service : bundle.servicesOf(workload)) {
-        annotated(
+        addAnnotatedPort(
             service.object().annotations(),
             service.ports().stream().map(Service.Port::target).toList(),
             service.object(),
@@ -56,9 +56,10 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
     return List.copyOf(ports);
   }
 
-  private static void ofPods(ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
+  private static void addPodMonitorPorts(
+      ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
     for (Workload workload : bundle.workloads()) {
-      if (isInScope(monitor, workload.object()) && workload.isSelectedBy(selector(monitor))) {
+      if (isInScope(monitor, workload.object()) && workload.isSelectedBy(selectorOf(monitor))) {
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "podMetricsEndpoints")) {
           String port = endpoint.textAt("port")
               + endpoint.textAt("portNumber")
@@ -69,15 +70,16 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
     }
   }
 
-  private static void ofServices(ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
+  private static void addServiceMonitorPorts(
+      ManifestModel bundle, K8sObject monitor, List<ScrapedPort> ports) {
     for (Service service : bundle.services()) {
       if (isInScope(monitor, service.object())
-          && selector(monitor).matches(service.object().labels())) {
+          && selectorOf(monitor).matches(service.object().labels())) {
         for (YamlNode endpoint : monitor.node().itemsAt("spec", "endpoints")) {
           for (Workload workload : bundle.workloads()) {
             if (service.selects(workload)) {
               String by = monitor.displayName() + " scrapes";
-              add(by, monitor, workload, target(service, endpoint), ports);
+              add(by, monitor, workload, resolveTargetPort(service, endpoint), ports);
             }
           }
         }
@@ -89,7 +91,7 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
    * Returns the container port of a monitor endpoint, which refers to either a Service port or a
    * pod port.
    */
-  private static String target(Service service, YamlNode endpoint) {
+  private static String resolveTargetPort(Service service, YamlNode endpoint) {
     String name = endpoint.textAt("port");
     for (Service.Port port : service.ports()) {
       if (!name.isEmpty() && port.name().equals(name)) {
@@ -104,7 +106,7 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
         || K8sObject.maybeSameNamespace(monitor.namespace(), object.namespace());
   }
 
-  private static Selector selector(K8sObject monitor) {
+  private static Selector selectorOf(K8sObject monitor) {
     return Selector.of(monitor.node().at("spec", "selector"));
   }
 
@@ -113,7 +115,7 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
    * Prometheus scrapes all declared ports; that case is handled only if exactly one port is
    * declared.
    */
-  private static void annotated(
+  private static void addAnnotatedPort(
       Map<String, String> annotations,
       List<String> declared,
       K8sObject object,

@@ -47,7 +47,7 @@ public final class ServiceLbPortClash implements LintRule {
     }
     Map<String, Service> first = new LinkedHashMap<>();
     for (Service service : bundle.services()) {
-      if (!isServed(service)) {
+      if (!isHandledByServiceLb(service)) {
         continue;
       }
       for (Service.Port port : service.ports()) {
@@ -68,7 +68,7 @@ public final class ServiceLbPortClash implements LintRule {
               .consequence(
                   "ServiceLB opens the port once on each node: the svclb pods of the second "
                       + "Service stay Pending, and the Service gets no address")
-              .severity(isCertain(bundle) ? ERROR : WARNING)
+              .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
               .help("set a different port for each Service and advertise it, or use type NodePort")
               .related(other.object().place(), "the first Service");
           // The start order is not fixed, so Kafka's Service may be the one that loses the port.
@@ -83,7 +83,7 @@ public final class ServiceLbPortClash implements LintRule {
                       .formatted(service.object().displayName(), port.port(), user))
               .consequence(
                   "the svclb pods stay Pending, or receive the connections meant for " + user)
-              .severity(isCertain(bundle) ? ERROR : WARNING)
+              .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
               .help("set another port, and advertise it");
         }
       }
@@ -112,11 +112,11 @@ public final class ServiceLbPortClash implements LintRule {
    * Returns whether ServiceLB is known to be the load balancer. If the load balancer is unknown,
    * MetalLB could be installed separately from these manifests.
    */
-  private static boolean isCertain(ManifestModel bundle) {
+  private static boolean isServiceLbConfirmed(ManifestModel bundle) {
     return bundle.context().isGenerated() || bundle.context().loadBalancer().isPresent();
   }
 
-  private static boolean isServed(Service service) {
+  private static boolean isHandledByServiceLb(Service service) {
     YamlNode spec = service.object().node().at("spec");
     return service.type().equals("LoadBalancer")
         && spec.textAt("loadBalancerClass").isEmpty()

@@ -33,13 +33,13 @@ public final class ServiceNameMismatch implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.kafkaWorkloads()) {
       if (workload.object().is("StatefulSet") && bundle.set().hasAll("Service")) {
-        List<ResolvedHost> hosts = hosts(bundle, bundle.nodesOf(workload));
+        List<ResolvedHost> hosts = resolveAdvertisedAndVoterHosts(bundle, bundle.nodesOf(workload));
         for (ResolvedHost host : hosts) {
           if (isPodName(host, workload) && check(bundle, workload, host, reporter)) {
             break;
           }
         }
-        if (hosts.isEmpty() && hasNoNames(bundle, workload)) {
+        if (hosts.isEmpty() && lacksRequiredDnsNames(bundle, workload)) {
           reporter
               .at(
                   workload.object().keyPlaceOf("spec", FIELD),
@@ -82,7 +82,7 @@ public final class ServiceNameMismatch implements LintRule {
                     ? shown + " has no serviceName"
                     : "serviceName of " + shown + " is " + name)
                 + fault)
-        .impact(impact(bundle, workload))
+        .impact(impactOfUnresolvableNames(bundle, workload))
         .host(host.host())
         .consequence(
             resolves
@@ -111,12 +111,12 @@ public final class ServiceNameMismatch implements LintRule {
    * Returns the impact of unresolvable pod names. Kafka still starts unless its quorum depends on
    * them.
    */
-  private static Impact impact(ManifestModel bundle, Workload workload) {
+  private static Impact impactOfUnresolvableNames(ManifestModel bundle, Workload workload) {
     KafkaCluster cluster = bundle.clusterOf(bundle.nodesOf(workload).get(0)).orElseThrow();
     boolean isOfQuorum = cluster.voterList().stream()
         .map(voter -> bundle.resolve(voter.host(), cluster))
         .anyMatch(host -> !host.resolves() && isPodName(host, workload));
-    boolean isUnknown = cluster.voters().isEmpty() && !cluster.isSingle();
+    boolean isUnknown = cluster.voters().isEmpty() && !cluster.isSingleNode();
     return isOfQuorum || isUnknown
         ? Impact.CANNOT_RUN
         : cluster.brokers().size() > 1 ? Impact.CANNOT_REPLICATE : Impact.CANNOT_SERVE;
@@ -126,7 +126,8 @@ public final class ServiceNameMismatch implements LintRule {
    * Resolves the advertised hosts and voter hosts through which clients, brokers and controllers
    * reach the pods.
    */
-  private static List<ResolvedHost> hosts(ManifestModel bundle, List<KafkaNode> nodes) {
+  private static List<ResolvedHost> resolveAdvertisedAndVoterHosts(
+      ManifestModel bundle, List<KafkaNode> nodes) {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : nodes) {
       for (NodeListener listener : node.listeners()) {
@@ -160,7 +161,7 @@ public final class ServiceNameMismatch implements LintRule {
    * Returns whether other pods need to reach the workload's pods by name, but no DNS names exist
    * for them.
    */
-  private static boolean hasNoNames(ManifestModel bundle, Workload workload) {
+  private static boolean lacksRequiredDnsNames(ManifestModel bundle, Workload workload) {
     boolean isFound = bundle.servicesOf(workload).stream()
         .anyMatch(service -> workload.replicas() == 1 || service.selector().selectsSinglePods());
     return workload.subdomain().isEmpty()

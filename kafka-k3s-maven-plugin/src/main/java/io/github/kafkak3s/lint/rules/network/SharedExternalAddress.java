@@ -48,7 +48,7 @@ public final class SharedExternalAddress implements ClusterRule {
                 + "is the wrong one")
         .help("advertise a different address for each broker: the pod's full DNS name inside the "
             + "cluster, its own port or host name outside");
-    if (other.isBetweenBrokers(listener)) {
+    if (other.isInterBrokerListener(listener)) {
       report
           .impact(Impact.CANNOT_REPLICATE)
           .consequence("followers and clients reach the wrong broker: replicas fall out of sync,"

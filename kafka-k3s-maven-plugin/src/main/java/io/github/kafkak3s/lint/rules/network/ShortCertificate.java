@@ -53,12 +53,12 @@ public final class ShortCertificate implements LintRule {
   private static OptionalLong secondsValidAfterRenewal(YamlNode spec) {
     String before = spec.textAt("renewBefore");
     if (!before.isEmpty()) {
-      return Durations.seconds(before);
+      return Durations.parseSeconds(before);
     }
     String written = spec.textAt("duration");
     OptionalLong lifetime =
-        written.isEmpty() ? OptionalLong.of(DEFAULT_DURATION) : Durations.seconds(written);
-    int percentage = Digits.number(spec.textAt("renewBeforePercentage"), 2);
+        written.isEmpty() ? OptionalLong.of(DEFAULT_DURATION) : Durations.parseSeconds(written);
+    int percentage = Digits.parseOrMinusOne(spec.textAt("renewBeforePercentage"), 2);
     return lifetime.isEmpty()
         ? lifetime
         : OptionalLong.of(

@@ -76,10 +76,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     }
     for (KafkaNode node : bundle.nodes()) {
       for (NodeListener listener : node.listeners()) {
-        bind(bundle, node, listener, reporter);
+        checkBindAddress(bundle, node, listener, reporter);
         checkImplicitAdvertisedHost(bundle, node, listener, reporter);
         String host = advertisedHost(node, listener);
-        Optional<Problem> problem = problem(bundle, node, listener, host);
+        Optional<Problem> problem = findHostProblem(bundle, node, listener, host);
         if (problem.isPresent()) {
           reporter
               .at(
@@ -88,28 +88,28 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                       .formatted(
                           listener.name(), node.podName(), host, problem.get().text()))
               .host(host)
-              .impact(host.equals(ANY) ? Impact.CANNOT_RUN : impact(bundle, node, listener))
+              .impact(host.equals(ANY) ? Impact.CANNOT_RUN : impactOf(bundle, node, listener))
               .severity(problem.get().severity())
               .consequence(
                   host.equals(ANY)
                       ? EXITS
-                      : hasPeers(bundle, node) && node.mayBeBetweenNodes(listener)
+                      : hasPeers(bundle, node) && node.mayBeInterNodeListener(listener)
                           ? "every probe passes, but other brokers and clients cannot connect: the "
                               + "ISR shrinks to one, and acks=all fails"
                           : "every probe passes, but clients cannot connect after the bootstrap "
                               + "request")
-              .help(help(bundle, node, listener));
+              .help(helpText(bundle, node, listener));
         }
       }
     }
   }
 
-  private static void bind(
+  private static void checkBindAddress(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
-    if (isClosedToOthers(node, listener)) {
+    if (isUnreachableFromOtherPods(node, listener)) {
       reportBind(node, listener, " only", reporter)
           .consequence("other pods and the kubelet's probes cannot connect to it")
-          .impact(listener.isController() ? Impact.CANNOT_RUN : impact(bundle, node, listener));
+          .impact(listener.isController() ? Impact.CANNOT_RUN : impactOf(bundle, node, listener));
     } else if (isServiceAddress(bundle, node, listener.bind().host())) {
       reportBind(node, listener, ", but that is the address of the Service", reporter)
           .consequence("Kafka exits: a pod cannot listen on it (Cannot assign requested address)")
@@ -130,10 +130,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             .isPresent();
   }
 
-  private static Impact impact(ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    return hasPeers(bundle, node) && node.isBetweenBrokers(listener)
+  private static Impact impactOf(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+    return hasPeers(bundle, node) && node.isInterBrokerListener(listener)
         ? Impact.CANNOT_REPLICATE
-        : !node.mayBeBetweenNodes(listener) && isExposed(bundle, node, listener)
+        : !node.mayBeInterNodeListener(listener) && isExposed(bundle, node, listener)
             ? Impact.NO_EXTERNAL_ACCESS
             : Impact.CANNOT_SERVE;
   }
@@ -151,7 +151,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns whether a listener for other pods binds to a loopback address, and no other container
    * of the pod can forward connections.
    */
-  private static boolean isClosedToOthers(KafkaNode node, NodeListener listener) {
+  private static boolean isUnreachableFromOtherPods(KafkaNode node, NodeListener listener) {
     boolean isForOthers = listener.isController()
         ? node.isController() && node.workload().replicas() > 1
         : listener.advertised().isPresent() && !listener.isAdvertisedAsLocalhost();
@@ -170,7 +170,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         && node.declared().withImageDefaults("advertised.listeners").isEmpty();
     boolean isAny = isUnset && listener.bind().host().equals(ANY);
     boolean isNameless =
-        (isUnset || node.declared().explicit("advertised.listeners").isPresent())
+        (isUnset || node.declared().findExplicit("advertised.listeners").isPresent())
             && node.advertisesOwnName(listener)
             && lacksDnsName(node.workload());
     if (listener.isController() || !node.isBroker() || !isAny && !isNameless) {
@@ -184,13 +184,13 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                     isUnset ? "is not set" : "has no host",
                     listener.name(),
                     isAny ? ANY : "the name of the pod"))
-        .impact(isAny ? Impact.CANNOT_RUN : impact(bundle, node, listener))
+        .impact(isAny ? Impact.CANNOT_RUN : impactOf(bundle, node, listener))
         .consequence(
             isAny
                 ? EXITS
                 : "clients cannot connect after the bootstrap request (UnknownHostException): only"
                     + " pods of a StatefulSet have DNS names")
-        .help(help(bundle, node, listener));
+        .help(helpText(bundle, node, listener));
   }
 
   /**
@@ -223,7 +223,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * of such listeners.
    */
   private static boolean isExposed(ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    return ExternalAccessMismatch.forClients(bundle, Route.all(bundle), node).stream()
+    return ExternalAccessMismatch.findClientAccesses(bundle, Route.findAll(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }
 
@@ -231,9 +231,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * Returns help text that recommends an address to advertise. A Service name works only if the
    * Service selects a single broker.
    */
-  private static String help(ManifestModel bundle, KafkaNode node, NodeListener listener) {
+  private static String helpText(ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean hasNames = !node.workload().subdomain().isEmpty();
-    if (!node.mayBeBetweenNodes(listener) && isExposed(bundle, node, listener)) {
+    if (!node.mayBeInterNodeListener(listener) && isExposed(bundle, node, listener)) {
       return ExternalAccessMismatch.advertiseHelp(bundle, listener.name());
     }
     return bundle.nodes().size() == 1 || !hasNames
@@ -273,11 +273,11 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static String advertisedHost(KafkaNode node, NodeListener listener) {
     String host = listener.advertised().map(ListenerAddress::host).orElse("");
     boolean isAsked = !listener.isController()
-        || node.declared().explicit("controller.quorum.voters").isEmpty();
+        || node.declared().findExplicit("controller.quorum.voters").isEmpty();
     return isAsked || host.equals(ANY) ? host : "";
   }
 
-  private static Optional<Problem> problem(
+  private static Optional<Problem> findHostProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     if (host.isEmpty()) {
       return Optional.empty();
@@ -292,9 +292,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     boolean isOwn = target.pod().filter(node.pod()::equals).isPresent();
     return switch (target.kind()) {
       case WILDCARD -> Problem.error("which is not an address that clients can connect to");
-      case LOOPBACK -> loopback(bundle, node, listener);
+      case LOOPBACK -> findLoopbackProblem(bundle, node, listener);
       case POD ->
-        isOwn && isClosed(node, listener) && !isExposed(bundle, node, listener)
+        isOwn && isAdvertisedPortClosed(node, listener) && !isExposed(bundle, node, listener)
             ? Problem.error(
                 "but listens on port %s and not on %s".formatted(listener.bind().port(), port))
             : Optional.empty();
@@ -309,17 +309,17 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       case NO_SUCH_POD ->
         Problem.error("but %s has no such pod".formatted(node.workload().displayName()));
       case SERVICE ->
-        target.isServed(port) || isExposed(bundle, node, listener)
+        target.mayExposePort(port) || isExposed(bundle, node, listener)
             ? Optional.empty()
             : Problem.error("but the Service %s does not serve port %s"
                 .formatted(target.service().get().name(), port));
-      case OTHER_NAMESPACE -> otherNamespace(node, target);
-      case UNKNOWN_LABEL, OUTSIDE -> unknownHost(bundle, node, listener, host);
+      case OTHER_NAMESPACE -> findNamespaceProblem(node, target);
+      case UNKNOWN_LABEL, OUTSIDE -> findUnknownHostProblem(bundle, node, listener, host);
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Problem> otherNamespace(KafkaNode node, ResolvedHost target) {
+  private static Optional<Problem> findNamespaceProblem(KafkaNode node, ResolvedHost target) {
     if (target.pod().isPresent()) {
       return Problem.error("but the pod is in namespace " + target.pod().get().namespace());
     }
@@ -336,10 +336,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * 952 and 1123).
    */
   private static boolean isPlaceholder(String host) {
-    return host.indexOf('_') >= 0 || Placeholder.is(host.replace('.', '-'));
+    return host.indexOf('_') >= 0 || Placeholder.isPlaceholder(host.replace('.', '-'));
   }
 
-  private static Optional<Problem> loopback(
+  private static Optional<Problem> findLoopbackProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean isServed = serviceAddress(bundle, node, listener).isPresent();
     // A listener that other brokers do not use may have a separate forwarded localhost port for
@@ -350,10 +350,10 @@ public final class UnresolvableAdvertisedHost implements LintRule {
             .filter(other -> !other.equals(node))
             .flatMap(other -> other.listeners().stream())
             .anyMatch(other -> other.advertised().equals(listener.advertised()));
-    if (hasPeers(bundle, node) && node.mayBeBetweenNodes(listener) || isShared && isServed) {
+    if (hasPeers(bundle, node) && node.mayBeInterNodeListener(listener) || isShared && isServed) {
       return Problem.error("which each client resolves to itself");
     }
-    Optional<Workload> client = client(bundle, node, listener);
+    Optional<Workload> client = findClientWorkload(bundle, node, listener);
     if (client.isPresent()) {
       return Problem.error("which %s resolves to itself".formatted(client.get().displayName()));
     }
@@ -370,7 +370,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
    * a listener without external access, such a name cannot refer to a host on the local network and
    * is often a leftover Docker container name.
    */
-  private static Optional<Problem> unknownHost(
+  private static Optional<Problem> findUnknownHostProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {
     String service = node.workload().subdomain();
     if (!bundle.set().hasAll("Service") || hasExternalAccess(bundle, node, listener)) {
@@ -383,7 +383,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
           ? Problem.error("which does not resolve: serviceName is " + service)
           : Optional.empty();
     }
-    Optional<Workload> client = client(bundle, node, listener)
+    Optional<Workload> client = findClientWorkload(bundle, node, listener)
         .filter(each -> bundle.dns().resolve(host, each).kind() != ResolvedHost.Kind.HOSTS_FILE);
     if (client.isPresent()) {
       return Problem.error("but there is no Service %s, and %s connects to that listener"
@@ -398,12 +398,12 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   /** Returns whether a listener is reachable from outside the Kubernetes cluster in any way. */
   private static boolean hasExternalAccess(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
-    return ExternalAccess.to(bundle, Route.all(bundle), node).stream()
+    return ExternalAccess.findPathsTo(bundle, Route.findAll(bundle), node).stream()
         .anyMatch(access -> access.listener().equals(listener));
   }
 
   /** Returns a workload of the bundle that connects to a listener. */
-  private static Optional<Workload> client(
+  private static Optional<Workload> findClientWorkload(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     for (Workload workload : bundle.workloads()) {
       if (bundle.nodesOf(workload).isEmpty()
@@ -417,7 +417,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /** Returns whether nothing in the pod listens on the advertised port. */
-  private static boolean isClosed(KafkaNode node, NodeListener listener) {
+  private static boolean isAdvertisedPortClosed(KafkaNode node, NodeListener listener) {
     int port = listener.advertised().orElseThrow().port();
     for (NodeListener other : node.listeners()) {
       if (other.bind().port() == port && other.protocol().equals(listener.protocol())) {
@@ -430,7 +430,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
         return false;
       }
       for (YamlNode each : ports) {
-        if (Ports.number(each.textAt("containerPort")) == port) {
+        if (Ports.parsePort(each.textAt("containerPort")) == port) {
           return false;
         }
       }

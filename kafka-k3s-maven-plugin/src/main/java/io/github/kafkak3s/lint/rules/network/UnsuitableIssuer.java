@@ -44,7 +44,7 @@ enum UnsuitableIssuer {
                 certificate.keyPlaceOf("spec", "issuerRef"),
                 "%s cannot sign %s: %s"
                     .formatted(issuer.get().displayName(), certificate.displayName(), each.reason))
-            .severity(each == ACME || connectsNodes(node) ? Severity.ERROR : Severity.WARNING)
+            .severity(each == ACME || usesTlsBetweenNodes(node) ? Severity.ERROR : Severity.WARNING)
             .impact(each == ACME ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
             .consequence(
                 each == ACME
@@ -68,9 +68,9 @@ enum UnsuitableIssuer {
                 && scalar.text().matches("[^.]+|.*\\.svc(\\..*)?|.*\\.cluster\\.local\\.?"));
   }
 
-  private static boolean connectsNodes(KafkaNode node) {
+  private static boolean usesTlsBetweenNodes(KafkaNode node) {
     return node.listeners().stream()
-        .filter(listener -> listener.isController() || node.isBetweenBrokers(listener))
+        .filter(listener -> listener.isController() || node.isInterBrokerListener(listener))
         .anyMatch(NodeListener::isEncrypted);
   }
 }

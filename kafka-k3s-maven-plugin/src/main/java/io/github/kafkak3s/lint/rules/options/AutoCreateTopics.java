@@ -29,7 +29,7 @@ public final class AutoCreateTopics implements ClusterRule {
         .at(
             options.placeOf(OPTION),
             "auto.create.topics.enable is true"
-                + (options.explicit(OPTION).isPresent() ? "" : " (the default)")
+                + (options.findExplicit(OPTION).isPresent() ? "" : " (the default)")
                 + (isDeclared
                     ? ", although the bundle declares its topics"
                     : ", and new topics have one replica"))

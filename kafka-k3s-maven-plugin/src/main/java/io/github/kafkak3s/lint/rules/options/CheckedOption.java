@@ -24,14 +24,14 @@ import java.util.Map;
  */
 record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
   /** Returns the properties that are not valid broker properties in their node's Kafka release. */
-  static List<CheckedOption> unknown(ManifestModel bundle) {
+  static List<CheckedOption> findUnreadOptions(ManifestModel bundle) {
     List<CheckedOption> judged = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
       if (!node.isReleaseKnown() && !node.image().isKnown()) {
         continue;
       }
       OptionCatalogue catalogue = node.declared().catalogue();
-      Map<String, String> file = written(node);
+      Map<String, String> file = rawValuesByName(node);
       for (NodeOption fact : node.declared().all()) {
         // Skip empty variables, which only clear a value that a Service or the image would set.
         // Also skip the variables of unknown images, which may map them in any way.
@@ -55,12 +55,12 @@ record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
    * Returns whether the node's Kafka release reads a property. KK3008 reports properties that it
    * does not read.
    */
-  static boolean isOption(KafkaNode node, String name) {
+  static boolean isReadByKafka(KafkaNode node, String name) {
     OptionCatalogue catalogue = node.declared().catalogue();
-    return catalogue.status(OptionKind.BROKER, name, written(node)).isRead();
+    return catalogue.status(OptionKind.BROKER, name, rawValuesByName(node)).isRead();
   }
 
-  private static Map<String, String> written(KafkaNode node) {
+  private static Map<String, String> rawValuesByName(KafkaNode node) {
     Map<String, String> written = new HashMap<>();
     node.declared().all().forEach(fact -> written.put(fact.name(), fact.raw()));
     return written;

@@ -42,8 +42,8 @@ public final class DuplicateOption implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    if (node.readFile().isPresent()) {
-      check(node.readFile().get(), reporter);
+    if (node.propertiesFileInUse().isPresent()) {
+      check(node.propertiesFileInUse().get(), reporter);
     }
     for (ConfigFile file : node.intendedConfigFiles()) {
       check(file, reporter);
@@ -85,8 +85,8 @@ public final class DuplicateOption implements NodeRule {
   private static void checkBitnamiAliases(KafkaNode node, Reporter reporter) {
     for (Variable variable : node.environment().all()) {
       node.image()
-          .option(variable.name())
-          .flatMap(node.declared()::explicit)
+          .propertyForVariable(variable.name())
+          .flatMap(node.declared()::findExplicit)
           .filter(option -> option.isFromVariable() && !option.text().equals(variable.text()))
           .flatMap(NodeOption::variable)
           .filter(winner -> !winner.name().equals(variable.name()))
@@ -102,16 +102,16 @@ public final class DuplicateOption implements NodeRule {
   }
 
   private static void checkAlias(String counts, String alias, KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> one = node.declared().explicit(counts);
-    Optional<NodeOption> other = node.declared().explicit(alias);
+    Optional<NodeOption> one = node.declared().findExplicit(counts);
+    Optional<NodeOption> other = node.declared().findExplicit(alias);
     if (one.isEmpty() || other.isEmpty() || node.isZooKeeper()) {
       return;
     }
     boolean isId = counts.equals("node.id");
     // Compare in every pod: a constant broker.id may match the node.id of only one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
-        .anyMatch(
-            each -> differ(each.declared().explicit(counts), each.declared().explicit(alias)));
+        .anyMatch(each -> haveDifferentValues(
+            each.declared().findExplicit(counts), each.declared().findExplicit(alias)));
     reporter
         .at(other.get().keyPlace(), alias + " is set as well as " + counts)
         .about(alias)
@@ -127,7 +127,7 @@ public final class DuplicateOption implements NodeRule {
         .help("remove " + alias);
   }
 
-  private static boolean differ(Optional<NodeOption> one, Optional<NodeOption> other) {
+  private static boolean haveDifferentValues(Optional<NodeOption> one, Optional<NodeOption> other) {
     Optional<String> value = one.flatMap(NodeOption::value).map(String::trim);
     Optional<String> otherValue = other.flatMap(NodeOption::value).map(String::trim);
     return value.isPresent() && otherValue.isPresent() && !value.equals(otherValue);

@@ -31,24 +31,24 @@ record FormatFile(Options options, Reporter reporter) {
     for (NodeOption setting : options.all()) {
       options
           .catalogue()
-          .broker(setting.name())
-          .flatMap(known -> setting.value().flatMap(known::problem))
+          .findBrokerProperty(setting.name())
+          .flatMap(known -> setting.value().flatMap(known::findProblem))
           .ifPresent(
               problem -> report(setting.keyPlace(), setting.name() + ": " + problem, "correct it"));
     }
     for (StartChecks.Rejection rejection :
-        StartChecks.of(options::number, option -> options.explicit(option).isPresent())) {
+        StartChecks.of(options::number, option -> options.findExplicit(option).isPresent())) {
       NodeOption setting = options.firstExplicit(rejection.options()).orElseThrow();
       report(setting.keyPlace(), String.join(" and ", rejection.options()), rejection.help());
     }
     reportIfMissing("process.roles", "process.roles=broker,controller");
-    if (options.explicit("broker.id").isEmpty()) {
+    if (options.findExplicit("broker.id").isEmpty()) {
       reportIfMissing("node.id", "the id that Kafka starts with");
     }
     List<String> roles = options.list("process.roles").orElse(List.of());
     checkWildcardAddress(roles.contains("broker"), node.rejectsWildcardController());
     if (roles.contains("controller")) {
-      controller();
+      checkControllerSettings();
     }
   }
 
@@ -63,13 +63,13 @@ record FormatFile(Options options, Reporter reporter) {
    * advertises the values of {@code listeners}.
    */
   private void checkWildcardAddress(boolean isBroker, boolean isControllerToo) {
-    Optional<NodeOption> advertised = options.explicit("advertised.listeners");
+    Optional<NodeOption> advertised = options.findExplicit("advertised.listeners");
     List<String> named =
-        addresses(advertised).stream().map(ListenerAddress::name).toList();
-    for (Optional<NodeOption> setting : List.of(advertised, options.explicit("listeners"))) {
-      for (ListenerAddress address : addresses(setting)) {
+        listenerAddressesOf(advertised).stream().map(ListenerAddress::name).toList();
+    for (Optional<NodeOption> setting : List.of(advertised, options.findExplicit("listeners"))) {
+      for (ListenerAddress address : listenerAddressesOf(setting)) {
         boolean isAdvertised = setting.equals(advertised)
-            || (controllers().contains(address.name())
+            || (controllerListenerNames().contains(address.name())
                 ? isControllerToo && !named.contains(address.name())
                 : isBroker && advertised.isEmpty());
         if (address.host().equals("0.0.0.0") && isAdvertised) {
@@ -84,37 +84,37 @@ record FormatFile(Options options, Reporter reporter) {
     }
   }
 
-  private static List<ListenerAddress> addresses(Optional<NodeOption> setting) {
+  private static List<ListenerAddress> listenerAddressesOf(Optional<NodeOption> setting) {
     return setting.map(NodeOption::addresses).orElse(List.of());
   }
 
-  private void controller() {
+  private void checkControllerSettings() {
     reportIfMissing(NAMES, NAMES + "=CONTROLLER");
-    Optional<NodeOption> listeners = options.explicit("listeners");
+    Optional<NodeOption> listeners = options.findExplicit("listeners");
     List<String> bound =
-        addresses(listeners).stream().map(ListenerAddress::name).toList();
-    if (!controllers().isEmpty()
+        listenerAddressesOf(listeners).stream().map(ListenerAddress::name).toList();
+    if (!controllerListenerNames().isEmpty()
         && !bound.isEmpty()
-        && Collections.disjoint(bound, controllers())) {
+        && Collections.disjoint(bound, controllerListenerNames())) {
       report(
           listeners.orElseThrow().keyPlace(),
           "listeners contains no listener from " + NAMES,
           "add the controller listener");
     }
     Optional<List<Voter>> voters =
-        options.explicit(VOTERS).flatMap(NodeOption::value).flatMap(Voter::parseAll);
+        options.findExplicit(VOTERS).flatMap(NodeOption::value).flatMap(Voter::parseAll);
     Optional<Long> id = options.number("node.id");
     if (voters.isPresent()
         && id.isPresent()
         && voters.get().stream().noneMatch(voter -> voter.id() == id.get())) {
       report(
-          options.explicit(VOTERS).orElseThrow().keyPlace(),
+          options.findExplicit(VOTERS).orElseThrow().keyPlace(),
           "the controller %s is not among the voters".formatted(id.get()),
           "add it to " + VOTERS);
     }
   }
 
-  private List<String> controllers() {
+  private List<String> controllerListenerNames() {
     return options.list(NAMES).orElse(List.of()).stream()
         .map(name -> name.toUpperCase(Locale.ROOT))
         .toList();

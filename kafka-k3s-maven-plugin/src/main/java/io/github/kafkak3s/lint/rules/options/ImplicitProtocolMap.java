@@ -20,7 +20,7 @@ public final class ImplicitProtocolMap implements NodeRule {
     boolean isDerived = options.lacks(MAP)
         && options.withImageDefaults(MAP).isEmpty()
         && options.list("controller.listener.names").orElse(List.of()).stream()
-            .anyMatch(name -> SecurityProtocol.named(name).isEmpty());
+            .anyMatch(name -> SecurityProtocol.findByName(name).isEmpty());
     if (isDerived) {
       reporter
           .at(options.placeOf("listeners"), "listener.security.protocol.map is not set")

@@ -43,7 +43,7 @@ public final class InvalidOptionValue implements LintRule {
         continue;
       }
       for (NodeOption setting : node.declared().all()) {
-        Optional<String> problem = problem(setting, node);
+        Optional<String> problem = findValueProblem(setting, node);
         // Report each source line only once, even if the line produces a different invalid value in
         // each pod.
         if (problem.isPresent() && reported.add(setting.name() + setting.valuePlace())) {
@@ -51,49 +51,50 @@ public final class InvalidOptionValue implements LintRule {
               .at(setting.valuePlace(), setting.name() + ": " + problem.get())
               .about(setting.name())
               .consequence("Kafka exits at startup")
-              .help(help(setting, node));
+              .help(helpText(setting, node));
         }
       }
     }
   }
 
-  private static String help(NodeOption setting, KafkaNode node) {
+  private static String helpText(NodeOption setting, KafkaNode node) {
     String form = ADDRESSES.get(setting.name());
     if (form != null) {
       return "write each entry as %s, with single commas between them".formatted(form);
     }
     boolean isRandom = setting.text().raw().contains(PodIdentity.RANDOM_END);
     return setting.name().equals("node.id")
-        ? (isRandom ? "the pod's name ends with random letters; " : "") + DuplicateNodeId.help(node)
+        ? (isRandom ? "the pod's name ends with random letters; " : "")
+            + DuplicateNodeId.helpText(node)
         : node.declared()
             .catalogue()
-            .broker(setting.name())
+            .findBrokerProperty(setting.name())
             .map(option -> option.unitHelp(setting.value().orElse("")))
             .orElse("");
   }
 
-  private static Optional<String> problem(NodeOption setting, KafkaNode node) {
+  private static Optional<String> findValueProblem(NodeOption setting, KafkaNode node) {
     boolean isImages = setting.isFromVariable() && !node.image().isKnown();
     if (!setting.isWritten() || isImages) {
       return Optional.empty();
     }
-    Optional<String> address = badAddress(setting);
+    Optional<String> address = describeMalformedAddress(setting);
     if (address.isPresent() || setting.value().isEmpty()) {
       return address;
     }
-    Optional<KafkaOption> option = node.declared().catalogue().broker(setting.name());
+    Optional<KafkaOption> option = node.declared().catalogue().findBrokerProperty(setting.name());
     Optional<String> problem =
-        option.isPresent() ? option.get().problem(setting.value().get()) : Optional.empty();
+        option.isPresent() ? option.get().findProblem(setting.value().get()) : Optional.empty();
     return problem.isPresent()
         ? problem
-        : PluggableClasses.problem(setting.name(), setting.value().get(), node.release());
+        : PluggableClasses.findProblem(setting.name(), setting.value().get(), node.release());
   }
 
   /**
    * Returns an error message for the first malformed address in a list. Skips entries that are
    * partly unknown, and values with a placeholder, which KK3001 reports.
    */
-  private static Optional<String> badAddress(NodeOption setting) {
+  private static Optional<String> describeMalformedAddress(NodeOption setting) {
     String form = ADDRESSES.get(setting.name());
     if (form == null
         || setting.text().raw().contains("$")
@@ -107,7 +108,7 @@ public final class InvalidOptionValue implements LintRule {
               ? ListenerAddress.parse(entry.trim()).isEmpty()
               : entry.contains("<"))) {
         return Optional.of(
-            "\"%s\" is not of the form %s".formatted(Texts.shown(entry.trim()), form));
+            "\"%s\" is not of the form %s".formatted(Texts.shortenForDisplay(entry.trim()), form));
       }
     }
     return Optional.empty();

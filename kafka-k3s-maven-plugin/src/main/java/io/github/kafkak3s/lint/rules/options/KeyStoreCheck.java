@@ -33,8 +33,8 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   }
 
   private boolean reportIfInvalid(NodeListener listener) {
-    Optional<NodeOption> location = written(listener, LOCATION);
-    Optional<String> type = written(listener, TYPE)
+    Optional<NodeOption> location = findExplicitOption(listener, LOCATION);
+    Optional<String> type = findExplicitOption(listener, TYPE)
         .map(NodeOption::value)
         .orElseGet(() -> node.declared().value(TYPE));
     if (location.isEmpty() || type.isEmpty() || !node.loadsStores(listener)) {
@@ -46,13 +46,13 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     }
     boolean isPem = PEM.matcher(path).matches();
     boolean hasNoPassword =
-        written(listener, PASSWORD).isEmpty() && node.declared().lacks(PASSWORD);
+        findExplicitOption(listener, PASSWORD).isEmpty() && node.declared().lacks(PASSWORD);
     if (!isPem && !hasNoPassword) {
       return false;
     }
     reporter
         .at(
-            location.get().givenAt(),
+            location.get().definitionPlace(),
             isPem
                 ? "the key store of the listener %s is a PEM file, but %s is %s"
                     .formatted(listener.name(), TYPE, type.get().trim())
@@ -78,7 +78,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     if (isOfCertificate) {
       reporter
           .at(
-              location.givenAt(),
+              location.definitionPlace(),
               "the key store of the listener %s is tls.crt, which contains no private key"
                   .formatted(listener.name()))
           .consequence("Kafka exits at startup: No matching PRIVATE KEY entries in PEM file")
@@ -89,7 +89,7 @@ record KeyStoreCheck(KafkaNode node, Reporter reporter) {
     return isOfCertificate;
   }
 
-  private Optional<NodeOption> written(NodeListener listener, String option) {
-    return node.declared().firstExplicit(List.of(listener.option(option), option));
+  private Optional<NodeOption> findExplicitOption(NodeListener listener, String option) {
+    return node.declared().firstExplicit(List.of(listener.prefixedPropertyName(option), option));
   }
 }

@@ -40,30 +40,32 @@ public final class LiteralPlaceholder implements NodeRule {
             .filter(variable -> !variable.isSecret())
             .map(variable -> variable.text().raw())
             .orElse("");
-        literal(text, node.effective(), node)
-            .or(() -> shellCommand(text))
-            .or(() -> Placeholders.inAddress(setting.name(), text))
-            .filter(each -> CheckedOption.isOption(node, setting.name()))
-            .ifPresent(each -> inVariable(
+        findUnexpandedPlaceholder(text, node.effective(), node)
+            .or(() -> findCommandSubstitution(text))
+            .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), text))
+            .filter(each -> CheckedOption.isReadByKafka(node, setting.name()))
+            .ifPresent(each -> reportPlaceholderInVariable(
                 reporter,
                 setting,
                 each,
                 isNeverExpanded(each, setting.name(), text, node, reporter)));
       } else if (setting.isWritten()) {
-        Optional<Reference> literal = literal(setting.raw(), node.effective(), node)
-            .or(() -> Placeholders.inAddress(setting.name(), setting.raw()));
-        if (literal.isPresent() && CheckedOption.isOption(node, setting.name())) {
+        Optional<Reference> literal = findUnexpandedPlaceholder(
+                setting.raw(), node.effective(), node)
+            .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.raw()));
+        if (literal.isPresent() && CheckedOption.isReadByKafka(node, setting.name())) {
           boolean isCertain = setting.origin() == OptionOrigin.SCRIPT
               || isNeverExpanded(literal.get(), setting.name(), setting.raw(), node, reporter);
-          inFile(reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
+          reportPlaceholderInFile(
+              reporter, setting.name(), setting.keyPlace(), literal.get(), isCertain, node);
         }
       }
     }
     for (ConfigFile file : node.intendedConfigFiles()) {
       for (Entry entry : file.properties().orElseThrow().entries()) {
-        literal(entry.value(), node.declared(), node)
-            .filter(each -> CheckedOption.isOption(node, entry.name()))
-            .ifPresent(each -> inFile(
+        findUnexpandedPlaceholder(entry.value(), node.declared(), node)
+            .filter(each -> CheckedOption.isReadByKafka(node, entry.name()))
+            .ifPresent(each -> reportPlaceholderInFile(
                 reporter,
                 entry.name(),
                 entry.place(),
@@ -74,12 +76,13 @@ public final class LiteralPlaceholder implements NodeRule {
     }
   }
 
-  private static Optional<Reference> literal(String text, Options options, KafkaNode node) {
-    for (Reference reference : Placeholders.in(text)) {
+  private static Optional<Reference> findUnexpandedPlaceholder(
+      String text, Options options, KafkaNode node) {
+    for (Reference reference : Placeholders.findReferences(text)) {
       boolean isShells = reference.text().startsWith("$(");
       boolean isLiteral = reference.provider().isEmpty()
           ? !isShells || reference.isPlain()
-          : !isProvided(reference, options, node);
+          : !isResolvedByConfigProvider(reference, options, node);
       if (isLiteral) {
         return Optional.of(reference);
       }
@@ -91,13 +94,14 @@ public final class LiteralPlaceholder implements NodeRule {
    * Returns the first {@code $(…)} command substitution in a variable's value. The image's
    * entrypoint does not pass values through a shell, so it is never expanded.
    */
-  private static Optional<Reference> shellCommand(String text) {
-    return Placeholders.in(text).stream()
+  private static Optional<Reference> findCommandSubstitution(String text) {
+    return Placeholders.findReferences(text).stream()
         .filter(reference -> reference.text().startsWith("$("))
         .findFirst();
   }
 
-  private static boolean isProvided(Reference reference, Options options, KafkaNode node) {
+  private static boolean isResolvedByConfigProvider(
+      Reference reference, Options options, KafkaNode node) {
     boolean isConfigured =
         options.list("config.providers").orElse(List.of()).contains(reference.provider());
     boolean isAbsent =
@@ -120,10 +124,11 @@ public final class LiteralPlaceholder implements NodeRule {
         || PER_POD_OPTIONS.contains(option)
             && node.workload().replicas() > 1
             && !text.contains(node.podName())
-            && Placeholders.in(text).stream().allMatch(each -> each.provider().isEmpty());
+            && Placeholders.findReferences(text).stream()
+                .allMatch(each -> each.provider().isEmpty());
   }
 
-  private static void inFile(
+  private static void reportPlaceholderInFile(
       Reporter reporter,
       String option,
       Place place,
@@ -136,7 +141,7 @@ public final class LiteralPlaceholder implements NodeRule {
         .about(option)
         .severity(isCertain ? ERROR : WARNING)
         .consequence((isCertain ? "" : "unless a tool fills it in before kubectl apply, ")
-            + consequence(option, node))
+            + describeConsequence(option, node))
         .help(
             reference.provider().isEmpty()
                 ? "write ${env:" + name + "}, and add config.providers=env and"
@@ -146,7 +151,7 @@ public final class LiteralPlaceholder implements NodeRule {
                     + " the pod");
   }
 
-  private static void inVariable(
+  private static void reportPlaceholderInVariable(
       Reporter reporter, NodeOption setting, Reference reference, boolean isCertain) {
     Variable variable = setting.variable().orElseThrow();
     reporter
@@ -162,14 +167,18 @@ public final class LiteralPlaceholder implements NodeRule {
         .help("use $(NAME) and declare NAME first, or set the variable in a start script");
   }
 
-  private static String consequence(String option, KafkaNode node) {
+  private static String describeConsequence(String option, KafkaNode node) {
     return switch (option) {
       case "controller.quorum.voters" ->
         "Kafka exits with \"Each entry should be in the form {id}@{host}:{port}\", or before 4.0 may read a wrong host name";
       case "listeners", "advertised.listeners" ->
         "Kafka exits with \"Unable to parse … to a broker endpoint\"";
       default ->
-        node.declared().catalogue().broker(option).filter(KafkaOption::isNumber).isPresent()
+        node.declared()
+                .catalogue()
+                .findBrokerProperty(option)
+                .filter(KafkaOption::isNumber)
+                .isPresent()
             ? "Kafka exits with \"Invalid value … for configuration " + option + "\""
             : "Kafka uses the placeholder itself as the value";
     };

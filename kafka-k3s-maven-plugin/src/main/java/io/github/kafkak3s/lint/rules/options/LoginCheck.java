@@ -29,13 +29,14 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
     if (node.listeners().stream().noneMatch(NodeListener::isSasl)) {
       return;
     }
-    boolean mayHaveFile = !isKnown || mayHaveFile();
+    boolean mayHaveFile = !isKnown || mayHaveJaasFile();
     for (NodeListener listener : node.listeners()) {
       List<String> mechanisms = node.mechanisms(listener).orElse(List.of());
       for (String mechanism :
           listener.isSasl() ? new LinkedHashSet<>(mechanisms) : Set.<String>of()) {
-        boolean hasOption =
-            node.declared().explicit(JaasSource.option(listener, mechanism)).isPresent();
+        boolean hasOption = node.declared()
+            .findExplicit(JaasSource.jaasPropertyName(listener, mechanism))
+            .isPresent();
         Optional<JaasSource> text = JaasSource.of(node, listener, mechanism);
         boolean isSaid = text.isPresent() && reportIfInvalid(text.get(), listener)
             || !hasOption && !mayHaveFile && reportMissingJaas(listener, mechanism);
@@ -72,10 +73,10 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
   }
 
   private boolean reportMissingJaas(NodeListener listener, String mechanism) {
-    String needed = JaasSource.option(listener, mechanism);
+    String needed = JaasSource.jaasPropertyName(listener, mechanism);
     Optional<NodeOption> other = unreadJaasOption();
     Place place = other
-        .map(NodeOption::givenAt)
+        .map(NodeOption::definitionPlace)
         .orElseGet(() -> node.declared().withDefaults(LISTENERS).orElseThrow().keyPlace());
     reporter
         .at(
@@ -100,8 +101,9 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
     for (NodeOption option : node.declared().all()) {
       boolean isRead = false;
       for (NodeListener listener : node.listeners()) {
-        isRead |= option.name().startsWith(listener.option(""))
-            && option.name().length() > listener.option(JaasSource.OPTION).length();
+        isRead |= option.name().startsWith(listener.prefixedPropertyName(""))
+            && option.name().length()
+                > listener.prefixedPropertyName(JaasSource.OPTION).length();
       }
       if (option.isWritten() && option.name().endsWith(JaasSource.OPTION) && !isRead) {
         return Optional.of(option);
@@ -114,7 +116,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
    * Returns whether the JVM may have a JAAS file. This is the case if an environment variable names
    * a JAAS file, or if a variable for JVM options has an unknown value.
    */
-  private boolean mayHaveFile() {
+  private boolean mayHaveJaasFile() {
     for (Variable variable : node.environment().all()) {
       boolean isForJvm = JVM_VARIABLE_SUFFIXES.stream().anyMatch(variable.name()::endsWith);
       if (variable.value().map(text -> text.contains(LOGIN_FILE)).orElse(isForJvm)) {

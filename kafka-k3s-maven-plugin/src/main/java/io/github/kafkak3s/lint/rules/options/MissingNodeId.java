@@ -27,15 +27,15 @@ public final class MissingNodeId implements NodeRule {
           .severity(ERROR)
           .impact(Impact.CANNOT_RUN)
           .consequence("Kafka exits with \"Missing required configuration node.id\"")
-          .causedBy(ForeignImageVariable.causeFor(node, "node.id"))
+          .causedBy(ForeignImageVariable.findCausingRuleId(node, "node.id"))
           .help(
               node.image().isApache()
                       && node.declared().lacks("process.roles")
                       && node.isStartedByImage()
                   ? "set node.id, process.roles, controller.quorum.voters, controller.listener.names and the listeners: the image uses its defaults only if you set no option at all"
-                  : DuplicateNodeId.help(node));
+                  : DuplicateNodeId.helpText(node));
     }
-    Stream.concat(node.readFile().stream(), node.intendedConfigFiles().stream())
+    Stream.concat(node.propertiesFileInUse().stream(), node.intendedConfigFiles().stream())
         .flatMap(file -> file.properties().stream())
         .flatMap(file -> file.entries().stream())
         .filter(entry -> entry.name().equals("broker.id"))

@@ -17,7 +17,7 @@ public final class NoTopics implements ClusterRule {
     cluster.brokers().stream()
         .map(KafkaNode::declared)
         .filter(options -> !options.flag(OPTION).orElse(true))
-        .flatMap(options -> options.explicit(OPTION).stream())
+        .flatMap(options -> options.findExplicit(OPTION).stream())
         .findFirst()
         .ifPresent(option -> reporter
             .at(

@@ -15,7 +15,7 @@ public final class OptionOutOfPlace implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (CheckedOption option : CheckedOption.unknown(bundle)) {
+    for (CheckedOption option : CheckedOption.findUnreadOptions(bundle)) {
       boolean isConfluents = option.setting().name().startsWith("confluent.")
           && CONFLUENT_SERVER.contains(option.node().container().image().shortRepository());
       if (option.status().status() == Status.MISPLACED && !isConfluents) {

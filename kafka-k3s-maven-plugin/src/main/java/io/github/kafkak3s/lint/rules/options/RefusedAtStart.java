@@ -15,7 +15,7 @@ public final class RefusedAtStart implements TemplateRule {
   public void check(KafkaNode node, Reporter reporter) {
     Options options = node.declared();
     List<StartChecks.Rejection> rejections =
-        StartChecks.of(options::number, option -> options.explicit(option).isPresent());
+        StartChecks.of(options::number, option -> options.findExplicit(option).isPresent());
     for (StartChecks.Rejection rejection : rejections) {
       report(options, rejection, reporter);
     }

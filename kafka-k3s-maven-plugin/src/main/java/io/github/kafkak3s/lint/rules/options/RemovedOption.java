@@ -10,7 +10,7 @@ import io.github.kafkak3s.manifests.ManifestModel;
 public final class RemovedOption implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (CheckedOption option : CheckedOption.unknown(bundle)) {
+    for (CheckedOption option : CheckedOption.findUnreadOptions(bundle)) {
       Status status = option.status().status();
       boolean isZooKeeper = option.node().isZooKeeper();
       if (isZooKeeper && option.node().release().has(Threshold.KRAFT_ONLY)) {
@@ -24,7 +24,7 @@ public final class RemovedOption implements LintRule {
           // a Service named kafka.
           report.help("use listeners, and set enableServiceLinks: false in the pod template");
         }
-        (isLost ? report.latent() : report).consequence("Kafka ignores it");
+        (isLost ? report.markLatent() : report).consequence("Kafka ignores it");
       }
     }
   }

@@ -20,16 +20,16 @@ public final class SizeChain implements NodeRule {
       return;
     }
     Options options = node.declared();
-    if (isBelow("socket.request.max.bytes", options)) {
+    if (isBelowMaxMessageSize("socket.request.max.bytes", options)) {
       report(reporter, options, "socket.request.max.bytes")
-          .latent()
+          .markLatent()
           .consequence("the broker closes the connection of a producer that sends such a message"
               + " (InvalidReceiveException)")
           .help("lower message.max.bytes, or raise socket.request.max.bytes above it");
-    } else if (isBelow("replica.fetch.max.bytes", options)) {
-      slow(report(reporter, options, "replica.fetch.max.bytes"));
-    } else if (isBelow("fetch.max.bytes", options)) {
-      slow(report(reporter, options, "fetch.max.bytes"));
+    } else if (isBelowMaxMessageSize("replica.fetch.max.bytes", options)) {
+      markAsSlowFetch(report(reporter, options, "replica.fetch.max.bytes"));
+    } else if (isBelowMaxMessageSize("fetch.max.bytes", options)) {
+      markAsSlowFetch(report(reporter, options, "fetch.max.bytes"));
     }
   }
 
@@ -37,7 +37,7 @@ public final class SizeChain implements NodeRule {
    * Returns whether a limit is below {@code message.max.bytes} and at least one of the two is set
    * explicitly.
    */
-  private static boolean isBelow(String limit, Options options) {
+  private static boolean isBelowMaxMessageSize(String limit, Options options) {
     boolean isWritten = options.firstExplicit(List.of(limit, MESSAGE)).isPresent();
     long message = options.number(MESSAGE).orElse(0L);
     long max = options.number(limit).orElse(Long.MAX_VALUE);
@@ -50,7 +50,7 @@ public final class SizeChain implements NodeRule {
     return TimeoutChain.report(reporter, options, MESSAGE, options, limit);
   }
 
-  private static void slow(Reporter.FindingBuilder report) {
+  private static void markAsSlowFetch(Reporter.FindingBuilder report) {
     report
         .severity(INFO)
         .consequence("large messages are fetched one at a time (KIP-74), which is slower")

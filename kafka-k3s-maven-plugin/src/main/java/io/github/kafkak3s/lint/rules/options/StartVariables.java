@@ -65,7 +65,7 @@ final class StartVariables {
   }
 
   /** Returns help text for a variable that the image converts to an unknown property. */
-  static String help(KafkaNode node, String variable) {
+  static String helpText(KafkaNode node, String variable) {
     String intended = variable.startsWith(PREFIX) && node.image() != KafkaImage.BITNAMI
         ? INTENDED.get(variable.substring(PREFIX.length()))
         : null;
@@ -75,7 +75,7 @@ final class StartVariables {
     }
     List<String> names = new ArrayList<>(OWN);
     for (String option : node.declared().catalogue().names(OptionKind.BROKER)) {
-      node.image().variable(option).ifPresent(names::add);
+      node.image().variableForProperty(option).ifPresent(names::add);
     }
     Optional<String> near = NearestName.of(variable, names);
     return near.isEmpty()

@@ -28,16 +28,17 @@ final class TieredStorage {
   /** Reports tiered storage settings that are certain to prevent the broker from starting. */
   static void check(KafkaNode node, Reporter reporter) {
     Options options = node.declared();
-    Optional<NodeOption> enable = enabled(node);
+    Optional<NodeOption> enable = findEnablingOption(node);
     if (enable.isEmpty()) {
       return;
     }
-    retention("log.retention.bytes", options.number("log.retention.bytes"), options, reporter);
-    long millis = options.assumed().retentionMillis();
-    retention("log.retention.ms", Optional.of(millis), options, reporter);
-    options.explicit(LISTENER).ifPresent(name -> listener(node, name, reporter));
+    checkLocalRetention(
+        "log.retention.bytes", options.number("log.retention.bytes"), options, reporter);
+    long millis = options.toBrokerConfigWithDefaults().retentionMillis();
+    checkLocalRetention("log.retention.ms", Optional.of(millis), options, reporter);
+    options.findExplicit(LISTENER).ifPresent(name -> checkMetadataListener(node, name, reporter));
     if (options.lacks(STORAGE)) {
-      missing(enable.get(), STORAGE, reporter)
+      reportMissingOption(enable.get(), STORAGE, reporter)
           .consequence("the broker has no RemoteStorageManager and exits at startup")
           .help("set the RemoteStorageManager class of your storage and add its jar to the image"
               + " (Kafka contains none); or remove "
@@ -46,7 +47,7 @@ final class TieredStorage {
     if (options.lacks(LISTENER)
         && usesTopicBasedManager(options)
         && !isSet(options, CLIENT + "bootstrap.servers")) {
-      missing(enable.get(), LISTENER, reporter)
+      reportMissingOption(enable.get(), LISTENER, reporter)
           .consequence(
               "the broker cannot connect to the topic __remote_log_metadata, and stops soon after"
                   + " startup")
@@ -61,10 +62,10 @@ final class TieredStorage {
    */
   static void checkBrokers(KafkaCluster cluster, int brokers, Reporter reporter) {
     for (KafkaNode node : cluster.brokers()) {
-      Optional<NodeOption> enable = enabled(node);
+      Optional<NodeOption> enable = findEnablingOption(node);
       Options options = node.declared();
       if (enable.isPresent() && usesTopicBasedManager(options)) {
-        Optional<NodeOption> written = find(options, FACTOR);
+        Optional<NodeOption> written = findOptionBySuffix(options, FACTOR);
         Optional<Long> factor =
             written.isEmpty() ? Optional.of(3L) : written.get().value().flatMap(Options::parseLong);
         if (factor.orElse(0L) > brokers) {
@@ -91,10 +92,10 @@ final class TieredStorage {
   }
 
   /** Returns the property that enables tiered storage on a broker, or empty if it is disabled. */
-  private static Optional<NodeOption> enabled(KafkaNode node) {
+  private static Optional<NodeOption> findEnablingOption(KafkaNode node) {
     Options options = node.declared();
     return node.isBroker() && options.flag(ENABLE).orElse(false)
-        ? options.explicit(ENABLE)
+        ? options.findExplicit(ENABLE)
         : Optional.empty();
   }
 
@@ -107,15 +108,15 @@ final class TieredStorage {
         && options.value(METADATA).orElse("").trim().startsWith("org.apache.kafka.");
   }
 
-  private static void retention(
+  private static void checkLocalRetention(
       String all, Optional<Long> total, Options options, Reporter reporter) {
     String option = all.replace("log.", "log.local.");
-    Optional<NodeOption> written = options.explicit(option);
+    Optional<NodeOption> written = options.findExplicit(option);
     Optional<Long> local = options.number(option);
     if (written.isPresent()
         && local.isPresent()
         && total.isPresent()
-        && LocalRetention.isAbove(local.get(), total.get())) {
+        && LocalRetention.exceedsTotalRetention(local.get(), total.get())) {
       reporter
           .at(
               written.get().keyPlace(),
@@ -130,7 +131,7 @@ final class TieredStorage {
   /**
    * Checks the listener through which the metadata manager's clients connect to their own broker.
    */
-  private static void listener(KafkaNode node, NodeOption option, Reporter reporter) {
+  private static void checkMetadataListener(KafkaNode node, NodeOption option, Reporter reporter) {
     Optional<String> name = option.value().map(String::trim);
     List<NodeListener> listeners =
         node.listeners().stream().filter(each -> !each.isController()).toList();
@@ -152,8 +153,8 @@ final class TieredStorage {
       return;
     }
     Options options = node.declared();
-    boolean isOwnAuthority = options.explicit("ssl.truststore.location").isPresent()
-        || options.explicit("ssl.truststore.certificates").isPresent();
+    boolean isOwnAuthority = options.findExplicit("ssl.truststore.location").isPresent()
+        || options.findExplicit("ssl.truststore.certificates").isPresent();
     if (listener.get().isEncrypted()
         && isOwnAuthority
         && usesTopicBasedManager(options)
@@ -172,7 +173,7 @@ final class TieredStorage {
     }
   }
 
-  private static Reporter.FindingBuilder missing(
+  private static Reporter.FindingBuilder reportMissingOption(
       NodeOption enable, String option, Reporter reporter) {
     return reporter
         .at(enable.keyPlace(), "%s is true, but %s is not set".formatted(ENABLE, option))
@@ -184,10 +185,10 @@ final class TieredStorage {
    * prefix is configurable.
    */
   private static boolean isSet(Options options, String ending) {
-    return find(options, ending).isPresent();
+    return findOptionBySuffix(options, ending).isPresent();
   }
 
-  private static Optional<NodeOption> find(Options options, String ending) {
+  private static Optional<NodeOption> findOptionBySuffix(Options options, String ending) {
     return options.all().stream()
         .filter(each -> each.name().contains("remote.log.metadata."))
         .filter(each -> each.name().endsWith(ending))

@@ -32,7 +32,7 @@ public final class TimeoutChain implements ClusterRule {
     for (KafkaNode broker : cluster.brokers()) {
       Options options = broker.declared();
       if (!controllers.isEmpty()) {
-        heartbeat(options, controllers.get(0).declared(), reporter);
+        checkHeartbeatInterval(options, controllers.get(0).declared(), reporter);
       }
       if (isAbove(WAIT, LAG, options)) {
         report(reporter, options, WAIT, options, LAG)
@@ -48,14 +48,15 @@ public final class TimeoutChain implements ClusterRule {
     }
   }
 
-  private static void heartbeat(Options broker, Options controller, Reporter reporter) {
+  private static void checkHeartbeatInterval(
+      Options broker, Options controller, Reporter reporter) {
     Optional<Long> interval = broker.number(HEARTBEAT);
     Optional<Long> session = controller.number(SESSION);
     if (interval.isEmpty() || session.isEmpty()) {
       return;
     }
-    boolean isWritten =
-        broker.explicit(HEARTBEAT).isPresent() || controller.explicit(SESSION).isPresent();
+    boolean isWritten = broker.findExplicit(HEARTBEAT).isPresent()
+        || controller.findExplicit(SESSION).isPresent();
     if (isWritten && interval.get() > session.get() / 2) {
       boolean isLost = interval.get() >= session.get();
       report(reporter, broker, HEARTBEAT, controller, SESSION)
@@ -80,7 +81,8 @@ public final class TimeoutChain implements ClusterRule {
    */
   static Reporter.FindingBuilder report(
       Reporter reporter, Options one, String first, Options other, String second) {
-    NodeOption option = one.explicit(first).or(() -> other.explicit(second)).orElseThrow();
+    NodeOption option =
+        one.findExplicit(first).or(() -> other.findExplicit(second)).orElseThrow();
     return reporter.at(
         option.keyPlace(),
         "%s is %s, but %s is %s"

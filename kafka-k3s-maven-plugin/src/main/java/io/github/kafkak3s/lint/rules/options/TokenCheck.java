@@ -44,7 +44,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
       boolean isOpened = validates && option.name().endsWith(OPTIONS + "jwks.endpoint.url")
           || option.name().endsWith(OPTIONS + "token.endpoint.url")
               && usesHandler("login", "OAuthBearerLoginCallbackHandler");
-      if (option.isWritten() && isOpened && isRejected(option)) {
+      if (option.isWritten() && isOpened && reportIfUrlNotAllowed(option)) {
         return;
       }
     }
@@ -60,12 +60,12 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     return node.listeners().stream()
         .filter(NodeListener::isSasl)
         .filter(each -> node.mechanisms(each).orElse(List.of()).contains("OAUTHBEARER"))
-        .flatMap(each -> node.declared().value(each.option(option)).stream())
+        .flatMap(each -> node.declared().value(each.prefixedPropertyName(option)).stream())
         .anyMatch(value ->
             value.strip().matches("org\\.apache\\.kafka\\.common\\.security\\..*\\." + name));
   }
 
-  private boolean isRejected(NodeOption option) {
+  private boolean reportIfUrlNotAllowed(NodeOption option) {
     String url = option.value().orElse("").strip();
     Optional<String> allowed = allowedUrls();
     if (url.isEmpty() || allowed.isEmpty()) {
@@ -77,7 +77,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     }
     reporter
         .at(
-            option.givenAt(),
+            option.definitionPlace(),
             allowed.get().isEmpty()
                 ? "%s is %s, but the JVM of %s has no -D%s"
                     .formatted(option.name(), url, node.podName(), PROPERTY)
@@ -125,7 +125,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
           .filter(each -> each.isWritten() && each.name().endsWith(OPTIONS + "jwks.endpoint.url"))
           .findFirst()
           .ifPresent(keys -> reporter
-              .at(keys.givenAt(), "%s of %s is not set".formatted(option, node.podName()))
+              .at(keys.definitionPlace(), "%s of %s is not set".formatted(option, node.podName()))
               .consequence("since Kafka 4.4 it exits at startup")
               .help("set %s to the claim %s of your tokens".formatted(option, claim))
               .about(option));

@@ -18,10 +18,10 @@ public final class UncleanLeaderElection implements ClusterRule {
     for (KafkaNode node : cluster.nodes()) {
       if (node.declared().flag(OPTION).orElse(false)) {
         node.declared()
-            .explicit(OPTION)
+            .findExplicit(OPTION)
             .ifPresent(option -> reporter
                 .at(option.keyPlace(), "a replica that is out of sync may become leader")
-                .latent()
+                .markLatent()
                 .consequence(
                     "when all in-sync replicas are down, acknowledged records are permanently lost")
                 .help("set it to false, the default: the partition stays offline until an in-sync"

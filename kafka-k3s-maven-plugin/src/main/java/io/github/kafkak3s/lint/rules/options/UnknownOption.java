@@ -27,22 +27,22 @@ public final class UnknownOption implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<KafkaNode, Set<String>> used = new HashMap<>();
-    for (CheckedOption option : CheckedOption.unknown(bundle)) {
+    for (CheckedOption option : CheckedOption.findUnreadOptions(bundle)) {
       Status status = option.status().status();
       if (status != Status.LATER && status != Status.UNKNOWN) {
         continue;
       }
       Optional<Variable> variable = option.setting().variable();
       if (!option.setting().isFromVariable()) {
-        option.report(reporter).latent().consequence(CONSEQUENCE).help(help(option));
+        option.report(reporter).markLatent().consequence(CONSEQUENCE).help(helpText(option));
       } else if (status == Status.LATER) {
-        variable(option, variable.orElseThrow(), reporter).latent().help("");
+        reportVariable(option, variable.orElseThrow(), reporter).markLatent().help("");
       } else if (isMisspelt(option)) {
-        variable(option, variable.orElseThrow(), reporter).latent();
+        reportVariable(option, variable.orElseThrow(), reporter).markLatent();
       } else if (!StartVariables.isRead(
           used.computeIfAbsent(option.node(), KafkaNode::usedVariables),
           variable.orElseThrow().name())) {
-        variable(option, variable.orElseThrow(), reporter);
+        reportVariable(option, variable.orElseThrow(), reporter);
       }
     }
     for (KafkaNode node : bundle.firstNodes()) {
@@ -63,11 +63,11 @@ public final class UnknownOption implements LintRule {
           && !READ_BY_KAFKA.contains(variable.name())
           && variable.source() != Variable.Source.POD
           && variable.source() != Variable.Source.SCRIPT
-          && node.declared().catalogue().broker(option).isPresent();
+          && node.declared().catalogue().findBrokerProperty(option).isPresent();
       if (isOption) {
         used = used == null ? node.usedVariables() : used;
         if (!used.contains(variable.name())) {
-          String name = node.image().variable(option).orElse("");
+          String name = node.image().variableForProperty(option).orElse("");
           reporter
               .at(
                   variable.place(),
@@ -88,21 +88,21 @@ public final class UnknownOption implements LintRule {
    * Returns the help text. If the intended property is also set, the text advises removing the
    * misspelled line.
    */
-  private static String help(CheckedOption option) {
+  private static String helpText(CheckedOption option) {
     return NearestName.of(
             option.setting().name(), option.node().declared().catalogue().names(OptionKind.BROKER))
         .filter(near -> option.status().status() == Status.UNKNOWN)
-        .filter(near -> option.node().declared().explicit(near).isPresent())
+        .filter(near -> option.node().declared().findExplicit(near).isPresent())
         .map(near -> "remove it: " + near + " is set too")
         .orElse(option.status().help());
   }
 
-  private static Reporter.FindingBuilder variable(
+  private static Reporter.FindingBuilder reportVariable(
       CheckedOption option, Variable variable, Reporter reporter) {
     return option
         .report(reporter)
         .consequence(CONSEQUENCE)
-        .help(StartVariables.help(option.node(), variable.name()));
+        .help(StartVariables.helpText(option.node(), variable.name()));
   }
 
   /**

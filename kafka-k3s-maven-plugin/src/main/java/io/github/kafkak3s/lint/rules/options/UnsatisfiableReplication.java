@@ -43,12 +43,12 @@ public final class UnsatisfiableReplication implements ClusterRule {
       TieredStorage.checkBrokers(cluster, brokers.get().size(), reporter);
       // If the bundle has several clusters, it is unknown which cluster a script connects to.
       if (reporter.bundle().clusters().size() == 1) {
-        topics(reporter.bundle(), cluster, brokers.get().size(), reporter);
+        checkTopicCreationCalls(reporter.bundle(), cluster, brokers.get().size(), reporter);
       }
     }
   }
 
-  private static void topics(
+  private static void checkTopicCreationCalls(
       ManifestModel bundle, KafkaCluster cluster, int brokers, Reporter reporter) {
     for (TopicCall call : bundle.topicCalls()) {
       if (call.factor().orElse(0L) > brokers
@@ -61,7 +61,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
                     .formatted(
                         call.object().displayName(),
                         call.factor().get(),
-                        brokers(cluster, brokers)))
+                        describeBrokerCount(cluster, brokers)))
             .consequence("kafka-topics fails with InvalidReplicationFactorException, and the topic "
                 + "is not created")
             .help("lower the replication factor, or run as many brokers");
@@ -93,13 +93,14 @@ public final class UnsatisfiableReplication implements ClusterRule {
     if (tooMany.isEmpty()) {
       return;
     }
-    String factors =
-        tooMany.values().stream().map(ReplicaCounts::shown).collect(Collectors.joining(", "));
+    String factors = tooMany.values().stream()
+        .map(ReplicaCounts::describeSetting)
+        .collect(Collectors.joining(", "));
     boolean isOnDemand = ON_DEMAND.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
         .at(
             cluster.brokers().get(0).workload().replicasPlace(),
-            "%s, but the %s".formatted(factors, brokers(cluster, brokers)))
+            "%s, but the %s".formatted(factors, describeBrokerCount(cluster, brokers)))
         .consequence(
             isOnDemand
                 ? tooMany.keySet().stream().map(ON_DEMAND::get).collect(Collectors.joining(", "))
@@ -119,7 +120,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
     }
   }
 
-  private static String brokers(KafkaCluster cluster, int brokers) {
+  private static String describeBrokerCount(KafkaCluster cluster, int brokers) {
     int pods = cluster.brokers().size();
     if (pods == brokers) {
       return pods == 1 ? "cluster has one broker" : "cluster has " + pods + " brokers";

@@ -22,7 +22,7 @@ public final class ZooKeeperMode implements ClusterRule {
   }
 
   private static void report(KafkaNode node, Reporter reporter) {
-    NodeOption connect = node.declared().explicit("zookeeper.connect").orElseThrow();
+    NodeOption connect = node.declared().findExplicit("zookeeper.connect").orElseThrow();
     boolean isOver = node.release().has(Threshold.KRAFT_ONLY);
     // The apache/kafka entrypoint always formats the disk, and formatting fails without
     // process.roles.

@@ -16,7 +16,7 @@ final class ZooKeeperServerId {
   private ZooKeeperServerId() {}
 
   static void check(ManifestModel bundle, Reporter reporter) {
-    for (Workload workload : ZooKeeper.usedBy(bundle, bundle.firstNodes())) {
+    for (Workload workload : ZooKeeper.findWorkloadsUsedBy(bundle, bundle.firstNodes())) {
       for (Container container : workload.containers()) {
         // Skip containers with a custom command, because the command may derive a numeric server ID
         // from the variable.

@@ -25,13 +25,13 @@ public final class AutoscaledQuorum implements LintRule {
     for (K8sObject scaler : bundle.set().objects()) {
       if (SCALERS.contains(scaler.kind())) {
         bundle.kafkaWorkloads().stream()
-            .filter(workload -> scales(scaler, workload.object()))
+            .filter(workload -> targetsWorkload(scaler, workload.object()))
             .forEach(workload -> report(reporter, scaler, workload, bundle.nodesOf(workload)));
       }
     }
   }
 
-  private static boolean scales(K8sObject scaler, K8sObject workload) {
+  private static boolean targetsWorkload(K8sObject scaler, K8sObject workload) {
     String kind = scaler.node().textAt("spec", "scaleTargetRef", "kind");
     return scaler.node().textAt("spec", "scaleTargetRef", "name").equals(workload.name())
         && (kind.isEmpty() ? "Deployment" : kind).equals(workload.kind())
@@ -45,7 +45,7 @@ public final class AutoscaledQuorum implements LintRule {
   private static int minReplicas(K8sObject scaler) {
     boolean isKeda = scaler.is("ScaledObject");
     String written = scaler.node().textAt("spec", isKeda ? "minReplicaCount" : "minReplicas");
-    return written.isEmpty() ? isKeda ? 0 : 1 : Digits.number(written, 9);
+    return written.isEmpty() ? isKeda ? 0 : 1 : Digits.parseOrMinusOne(written, 9);
   }
 
   private static void report(

@@ -24,9 +24,10 @@ public final class ClusterIdInvalid implements NodeRule {
       return;
     }
     String id = format.clusterId().get();
-    Optional<String> published = ClusterIds.published(id);
-    Optional<String> problem = published.isPresent() ? published : ClusterIds.problem(id);
-    boolean isOtherForm = published.isEmpty() && ClusterIds.otherForm(id).isPresent();
+    Optional<String> published = ClusterIds.warningIfWellKnown(id);
+    Optional<String> problem = published.isPresent() ? published : ClusterIds.findProblem(id);
+    boolean isOtherForm =
+        published.isEmpty() && ClusterIds.canonicalFormIfDifferent(id).isPresent();
     if (id.isEmpty()) {
       reporter
           .at(format.clusterIdPlace(), "the cluster id is empty")
@@ -36,7 +37,7 @@ public final class ClusterIdInvalid implements NodeRule {
           .help("generate an id once with kafka-storage random-uuid, and keep it in Git");
     } else if (node.isBefore(Threshold.CLUSTER_ID_AS_TEXT)
         && !ClusterIds.isUuid(id)
-        && Placeholders.in(id).isEmpty()) {
+        && Placeholders.findReferences(id).isEmpty()) {
       reporter
           .at(format.clusterIdPlace(), "the cluster id " + id + " " + problem.orElseThrow())
           .consequence("up to Kafka 3.6, kafka-storage format exits with \"does not appear to be a"

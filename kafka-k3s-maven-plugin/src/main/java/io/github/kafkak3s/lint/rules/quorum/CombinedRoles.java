@@ -12,7 +12,7 @@ import io.github.kafkak3s.manifests.objects.Workload;
 public final class CombinedRoles implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.isSingle()) {
+    if (cluster.isSingleNode()) {
       return;
     }
     for (Workload workload : cluster.workloads()) {

@@ -38,7 +38,7 @@ public final class DuplicateNodeId implements WorkloadRule {
         boolean starts = isOnlyVoter || !node.isController();
         reporter
             .at(
-                node.idOption().get().givenAt(),
+                node.idOption().get().definitionPlace(),
                 (workload.object().is("StatefulSet")
                         ? "the pods %s and %s both".formatted(first.podName(), node.podName())
                         : "all pods of " + workload.displayName())
@@ -51,7 +51,7 @@ public final class DuplicateNodeId implements WorkloadRule {
                     : starts
                         ? "only one of them can register as a broker, and the others exit"
                         : "the quorum elects no leader, port 9092 never opens, and each pod exits after about a minute")
-            .help(help(node)
+            .help(helpText(node)
                 + (isOnlyVoter && workload.object().is("StatefulSet")
                     ? ", and list each pod in controller.quorum.voters"
                     : ""));
@@ -61,7 +61,7 @@ public final class DuplicateNodeId implements WorkloadRule {
   }
 
   /** Returns help text that explains how to give each pod of the workload a unique node id. */
-  public static String help(KafkaNode node) {
+  public static String helpText(KafkaNode node) {
     String id = node.isZooKeeper() ? "broker.id" : "node.id";
     if (node.workload().object().is("StatefulSet")) {
       return "derive " + id + " from the pod's ordinal: ${HOSTNAME##*-} in a start script";

@@ -41,28 +41,28 @@ public final class DynamicQuorumFormat implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (KafkaCluster cluster : bundle.clusters()) {
-      standalone(bundle, cluster, reporter);
-      noVoters(bundle, cluster, reporter);
+      checkStandaloneFlag(bundle, cluster, reporter);
+      checkQuorumHasVoters(bundle, cluster, reporter);
     }
     for (KafkaNode node : bundle.nodes()) {
       FormatCommand format = node.format();
       if (isFormattedByApacheImage(node) && isDynamic(node) && !isStatic(node)) {
         reporter
             .at(
-                node.declared().explicit(DYNAMIC).orElseThrow().keyPlace(),
+                node.declared().findExplicit(DYNAMIC).orElseThrow().keyPlace(),
                 "the quorum is dynamic, and the image "
-                    + Texts.shown(node.container().image().text())
+                    + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")
             .consequence("kafka-storage format requires --standalone, --initial-controllers or"
                 + " --no-initial-controllers and fails: no controller starts")
-            .help(
-                "use controller.quorum.voters, or an init container: " + votersFlag(bundle, node));
+            .help("use controller.quorum.voters, or an init container: "
+                + initialVotersHelp(bundle, node));
         continue;
       }
       if (!isFormattedByKnownScript(node)) {
         continue;
       }
-      Optional<String> flag = flag(format.arguments(), VOTER_FLAGS);
+      Optional<String> flag = findFlag(format.arguments(), VOTER_FLAGS);
       if (isStatic(node) && flag.isPresent()) {
         reporter
             .at(
@@ -75,7 +75,7 @@ public final class DynamicQuorumFormat implements LintRule {
       } else if (!isStatic(node)
           && isDynamic(node)
           && flag.isEmpty()
-          && flag(format.arguments(), OBSERVER_FLAGS).isEmpty()) {
+          && findFlag(format.arguments(), OBSERVER_FLAGS).isEmpty()) {
         reporter
             .at(
                 format.place(),
@@ -84,13 +84,13 @@ public final class DynamicQuorumFormat implements LintRule {
             .consequence(
                 "kafka-storage format fails: it requires --standalone, --initial-controllers or"
                     + " --no-initial-controllers")
-            .help(votersFlag(bundle, node));
+            .help(initialVotersHelp(bundle, node));
       }
     }
   }
 
   /** Returns help text that lists the format flags for defining the initial voters. */
-  private static String votersFlag(ManifestModel bundle, KafkaNode node) {
+  private static String initialVotersHelp(ManifestModel bundle, KafkaNode node) {
     int controllers =
         bundle.clusterOf(node).map(cluster -> cluster.controllers().size()).orElse(1);
     return controllers == 1
@@ -116,7 +116,7 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   /** Returns the first argument that is one of the given flags. */
-  private static Optional<String> flag(List<String> arguments, Set<String> flags) {
+  private static Optional<String> findFlag(List<String> arguments, Set<String> flags) {
     for (String word : arguments) {
       String name = word.indexOf('=') < 0 ? word : word.substring(0, word.indexOf('='));
       if (flags.contains(name)) {
@@ -130,7 +130,8 @@ public final class DynamicQuorumFormat implements LintRule {
    * Checks the use of {@code --standalone}. A node that is formatted with this flag is the only
    * voter and elects itself.
    */
-  private static void standalone(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
+  private static void checkStandaloneFlag(
+      ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
     List<KafkaNode> alone = new ArrayList<>();
     List<KafkaNode> observers = new ArrayList<>();
     for (KafkaNode node : cluster.controllers()) {
@@ -138,13 +139,14 @@ public final class DynamicQuorumFormat implements LintRule {
       if (node.format().by() == By.SCRIPT && !isStatic(node)) {
         if (arguments.contains("--standalone") || arguments.contains("-s")) {
           alone.add(node);
-        } else if (flag(arguments, OBSERVER_FLAGS).isPresent() && !mayJoinQuorum(bundle, node)) {
+        } else if (findFlag(arguments, OBSERVER_FLAGS).isPresent()
+            && !mayJoinQuorum(bundle, node)) {
           observers.add(node);
         }
       }
     }
     if (alone.size() == 1 && !observers.isEmpty()) {
-      loneVoter(alone.get(0), observers.get(0), reporter);
+      reportOnlyVoter(alone.get(0), observers.get(0), reporter);
     }
     if (alone.size() > 1) {
       KafkaNode second = alone.get(1);
@@ -163,13 +165,13 @@ public final class DynamicQuorumFormat implements LintRule {
     }
   }
 
-  private static void loneVoter(KafkaNode voter, KafkaNode observer, Reporter reporter) {
+  private static void reportOnlyVoter(KafkaNode voter, KafkaNode observer, Reporter reporter) {
     reporter
         .at(
             observer.format().place(),
             "%s is the only voter in the quorum: %s is formatted with --no-initial-controllers, and never joins"
                 .formatted(voter.podName(), observer.podName()))
-        .latent()
+        .markLatent()
         .consequence("while %s is down, there is no leader; if its disk is lost, so is the cluster"
             .formatted(voter.podName()))
         .help("let the other controllers join: they " + joinHelp(observer));
@@ -187,7 +189,7 @@ public final class DynamicQuorumFormat implements LintRule {
 
   /** Returns the message fragment that explains how a controller becomes a voter. */
   private static String joinHelp(KafkaNode node) {
-    return (node.declared().catalogue().broker(AUTO_JOIN).isPresent()
+    return (node.declared().catalogue().findBrokerProperty(AUTO_JOIN).isPresent()
             ? "join by " + AUTO_JOIN + "=true, or "
             : "join ")
         + "with kafka-metadata-quorum add-controller";
@@ -197,7 +199,8 @@ public final class DynamicQuorumFormat implements LintRule {
    * Reports a quorum without voters ({@code voters=[]}), which results if no controller is
    * formatted as a voter.
    */
-  private static void noVoters(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
+  private static void checkQuorumHasVoters(
+      ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
     if (cluster.isDynamic()) {
       return;
     }
@@ -205,7 +208,7 @@ public final class DynamicQuorumFormat implements LintRule {
       boolean isObserver = isFormattedByKnownScript(node)
           && !isStatic(node)
           && isDynamic(node)
-          && flag(node.format().arguments(), OBSERVER_FLAGS).isPresent();
+          && findFlag(node.format().arguments(), OBSERVER_FLAGS).isPresent();
       boolean isBrokerOnly = node.isBroker() && !node.isController();
       if (!isObserver && !isBrokerOnly) {
         return;
@@ -248,10 +251,10 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   private static boolean isStatic(KafkaNode node) {
-    return node.declared().explicit("controller.quorum.voters").isPresent();
+    return node.declared().findExplicit("controller.quorum.voters").isPresent();
   }
 
   private static boolean isDynamic(KafkaNode node) {
-    return node.declared().explicit(DYNAMIC).isPresent();
+    return node.declared().findExplicit(DYNAMIC).isPresent();
   }
 }

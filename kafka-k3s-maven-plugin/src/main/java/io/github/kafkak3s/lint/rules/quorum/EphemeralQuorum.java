@@ -16,7 +16,7 @@ public final class EphemeralQuorum implements ClusterRule {
 
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    if (cluster.isSingle()) {
+    if (cluster.isSingleNode()) {
       return;
     }
     for (KafkaNode node : cluster.controllers()) {
@@ -43,7 +43,7 @@ public final class EphemeralQuorum implements ClusterRule {
         return Optional.of(directory);
       }
     }
-    if (node.declared().explicit(METADATA).isEmpty()) {
+    if (node.declared().findExplicit(METADATA).isEmpty()) {
       return directories.stream().findFirst();
     }
     String path = node.declared().value(METADATA).orElse(null);

@@ -43,7 +43,7 @@ public final class EvenVoters implements ClusterRule {
         .help("run " + (voters + 1)
             + (voters == 2 ? " voters, or 1" : " voters, or " + (voters - 1)));
     if (voters == 2) {
-      report.latent();
+      report.markLatent();
     }
   }
 }

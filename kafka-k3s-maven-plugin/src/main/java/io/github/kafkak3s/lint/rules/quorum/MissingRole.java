@@ -47,7 +47,7 @@ public final class MissingRole implements ClusterRule {
     reporter
         .at(
             cluster.nodes().get(0).declared().placeOf("process.roles"),
-            "no node of the cluster has the role " + missing.word())
+            "no node of the cluster has the role " + missing.configValue())
         .consequence(consequence)
         .help("add nodes with this role, or set process.roles=broker,controller on the existing"
             + " ones");

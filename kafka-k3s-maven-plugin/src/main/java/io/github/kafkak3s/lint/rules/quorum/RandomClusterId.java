@@ -36,9 +36,9 @@ public final class RandomClusterId implements ClusterRule {
               format.isRandom()
                   ? "each format generates a new cluster id"
                   : "each pod of " + workload.displayName() + " has a cluster id of its own")
-          .severity(cluster.isSingle() ? WARNING : ERROR)
+          .severity(cluster.isSingleNode() ? WARNING : ERROR)
           .consequence(
-              cluster.isSingle()
+              cluster.isSingleNode()
                   ? "with a new disk the node starts as a different cluster"
                   : "the nodes belong to different clusters and reject each other with"
                       + " INCONSISTENT_CLUSTER_ID")

@@ -25,7 +25,7 @@ public final class ReformatMajority implements ClusterRule {
     Map<String, Place> empty = new LinkedHashMap<>();
     for (KafkaNode node : controllers) {
       Optional<Place> place =
-          node.format().guard() != Guard.NONE ? reformat(node) : Optional.empty();
+          node.format().guard() != Guard.NONE ? findReformatPolicyLine(node) : Optional.empty();
       if (place.isPresent()) {
         empty.put(node.podName(), place.get());
       }
@@ -44,10 +44,10 @@ public final class ReformatMajority implements ClusterRule {
   }
 
   /** Returns the line of the format policy that allows a node's pod to be reformatted. */
-  private static Optional<Place> reformat(KafkaNode node) {
+  private static Optional<Place> findReformatPolicyLine(KafkaNode node) {
     for (ConfigFile file : node.files()) {
       if (file.key().equals(POLICY)) {
-        String[] lines = file.text().text().shown("").split("\n", -1);
+        String[] lines = file.text().text().renderWithPlaceholder("").split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
           if (lines[i].equals(REFORMAT + node.podName())) {
             return Optional.of(file.text().placeOfLine(i + 1));

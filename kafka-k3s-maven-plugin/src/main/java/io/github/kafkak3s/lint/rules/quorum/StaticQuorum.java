@@ -17,7 +17,7 @@ public final class StaticQuorum implements ClusterRule {
         .ifPresent(voters -> reporter
             .at(
                 voters.option().valuePlace(),
-                "the controller quorum is a fixed list: " + shown(voters))
+                "the controller quorum is a fixed list: " + formatVoterIds(voters))
             .consequence(
                 "adding a controller changes the list in every pod, and new controllers with"
                     + " empty disks can form a second cluster")
@@ -25,8 +25,8 @@ public final class StaticQuorum implements ClusterRule {
                 + "(controller.quorum.bootstrap.servers, KIP-853)"));
   }
 
-  private static String shown(Voters voters) {
-    return Texts.shown(voters.voters().stream()
+  private static String formatVoterIds(Voters voters) {
+    return Texts.shortenForDisplay(voters.voters().stream()
         .map(voter -> String.valueOf(voter.id()))
         .collect(Collectors.joining(", ")));
   }

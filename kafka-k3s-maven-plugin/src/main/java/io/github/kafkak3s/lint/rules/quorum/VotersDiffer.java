@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 public final class VotersDiffer implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    voters(cluster, reporter);
-    clusterIds(cluster, reporter);
+    checkVoterLists(cluster, reporter);
+    checkClusterIds(cluster, reporter);
   }
 
-  private static void voters(KafkaCluster cluster, Reporter reporter) {
+  private static void checkVoterLists(KafkaCluster cluster, Reporter reporter) {
     KafkaNode first = null;
     for (KafkaNode node : cluster.nodes()) {
       if (node.voters().isEmpty()) {
@@ -33,7 +33,11 @@ public final class VotersDiffer implements ClusterRule {
             .at(
                 node.voters().get().option().valuePlace(),
                 "%s has the voters %s, but %s has %s"
-                    .formatted(node.podName(), shown(node), first.podName(), shown(first)))
+                    .formatted(
+                        node.podName(),
+                        formatVoterList(node),
+                        first.podName(),
+                        formatVoterList(first)))
             .related(first.voters().get().option().valuePlace(), "the other list")
             .consequence(
                 "a node with a different list elects itself or only observes: the cluster looks"
@@ -49,8 +53,8 @@ public final class VotersDiffer implements ClusterRule {
    * address.
    */
   private static boolean haveSameVoters(KafkaNode one, KafkaNode other) {
-    Map<Integer, Voter> mine = byId(one);
-    Map<Integer, Voter> its = byId(other);
+    Map<Integer, Voter> mine = votersById(one);
+    Map<Integer, Voter> its = votersById(other);
     if (!mine.keySet().equals(its.keySet())) {
       return false;
     }
@@ -64,7 +68,7 @@ public final class VotersDiffer implements ClusterRule {
     return true;
   }
 
-  private static Map<Integer, Voter> byId(KafkaNode node) {
+  private static Map<Integer, Voter> votersById(KafkaNode node) {
     Map<Integer, Voter> voters = new TreeMap<>();
     for (Voter voter : node.voterList()) {
       voters.put(voter.id(), voter);
@@ -72,11 +76,11 @@ public final class VotersDiffer implements ClusterRule {
     return voters;
   }
 
-  private static String shown(KafkaNode node) {
+  private static String formatVoterList(KafkaNode node) {
     return node.voterList().stream().map(Voter::toString).collect(Collectors.joining(", "));
   }
 
-  private static void clusterIds(KafkaCluster cluster, Reporter reporter) {
+  private static void checkClusterIds(KafkaCluster cluster, Reporter reporter) {
     FormatCommand first = null;
     for (KafkaNode node : cluster.nodes()) {
       FormatCommand format = node.format();

@@ -34,7 +34,7 @@ public final class VotersMismatch implements ClusterRule {
     for (KafkaNode node : cluster.nodes()) {
       checkWildcardVoter(node, cluster, reporter);
     }
-    if (isKnown(cluster) && !cluster.controllers().isEmpty()) {
+    if (areRolesAndIdsKnown(cluster) && !cluster.controllers().isEmpty()) {
       for (Voters voters : distinctVoterLists(cluster)) {
         check(voters, cluster, reporter);
       }
@@ -72,8 +72,8 @@ public final class VotersMismatch implements ClusterRule {
                     .formatted(voter))
             .consequence("Kafka exits at startup: Host string (0.0.0.0) is not routeable")
             .help("write the host of the controller's pod: "
-                + podOf(voter, cluster, reporter.bundle())
-                + (cluster.isSingle() ? ", or localhost" : ""));
+                + podHostNameOf(voter, cluster, reporter.bundle())
+                + (cluster.isSingleNode() ? ", or localhost" : ""));
       }
     }
   }
@@ -97,11 +97,11 @@ public final class VotersMismatch implements ClusterRule {
   /** Reports a broker for which no host in {@code controller.quorum.bootstrap.servers} exists. */
   private static void checkBootstrapServers(
       KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
-    Optional<NodeOption> option = broker.declared().explicit(SERVERS);
+    Optional<NodeOption> option = broker.declared().findExplicit(SERVERS);
     List<String> servers = broker.declared().list(SERVERS).orElse(List.of());
     for (String server : servers) {
       ResolvedHost host = reporter.bundle().resolve(HostForm.withoutPort(server), cluster);
-      if (!isUnknown(host) && host.kind() != ResolvedHost.Kind.NO_SUCH_POD) {
+      if (!isUnresolvable(host) && host.kind() != ResolvedHost.Kind.NO_SUCH_POD) {
         return;
       }
     }
@@ -117,7 +117,7 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   private static void check(Voters voters, KafkaCluster cluster, Reporter reporter) {
-    Optional<String> problem = problem(voters, cluster, reporter.bundle());
+    Optional<String> problem = findVoterProblem(voters, cluster, reporter.bundle());
     if (problem.isPresent()) {
       Reporter.FindingBuilder report = reporter
           .at(voters.option().valuePlace(), problem.get())
@@ -127,18 +127,18 @@ public final class VotersMismatch implements ClusterRule {
           .help("list each controller once: <node id>@<its host>:<port of its controller"
               + " listener>");
       if (hasMajority(voters, cluster, reporter.bundle())) {
-        report.latent();
+        report.markLatent();
       }
       return;
     }
-    closedPort(voters, cluster, reporter);
+    checkVoterServicePorts(voters, cluster, reporter);
   }
 
   /**
    * Returns whether a host name does not resolve. Returns false for a pod name whose Service is
    * missing, because KK5016 reports that case.
    */
-  private static boolean isUnknown(ResolvedHost host) {
+  private static boolean isUnresolvable(ResolvedHost host) {
     return switch (host.kind()) {
       case UNKNOWN_LABEL, BARE_POD -> true;
       case NO_SERVICE -> host.pod().isEmpty();
@@ -146,12 +146,12 @@ public final class VotersMismatch implements ClusterRule {
     };
   }
 
-  private static boolean isKnown(KafkaCluster cluster) {
+  private static boolean areRolesAndIdsKnown(KafkaCluster cluster) {
     return cluster.nodesWithUnknownRoles().isEmpty()
         && cluster.controllers().stream().allMatch(node -> node.nodeId().isPresent());
   }
 
-  private static Optional<String> problem(
+  private static Optional<String> findVoterProblem(
       Voters voters, KafkaCluster cluster, ManifestModel bundle) {
     Set<Integer> ids = new TreeSet<>(voters.ids());
     if (ids.size() < voters.voters().size()) {
@@ -159,7 +159,7 @@ public final class VotersMismatch implements ClusterRule {
           "controller.quorum.voters lists an id twice, and Kafka keeps only the last entry: "
               + voters.voters());
     }
-    Map<Integer, KafkaNode> controllers = controllers(cluster);
+    Map<Integer, KafkaNode> controllers = controllersById(cluster);
     boolean isMissing = false;
     for (Voter voter : voters.voters()) {
       isMissing |= !controllers.containsKey(voter.id())
@@ -169,12 +169,12 @@ public final class VotersMismatch implements ClusterRule {
     if (isMissing || !ids.containsAll(controllers.keySet())) {
       return Optional.of(
           "controller.quorum.voters lists the ids %s, but the controllers have the node ids %s"
-              .formatted(shown(ids), actual(cluster)));
+              .formatted(formatIds(ids), formatControllerIds(cluster)));
     }
     for (Voter voter : voters.voters()) {
       KafkaNode node = controllers.get(voter.id());
       Optional<String> problem =
-          node == null ? Optional.empty() : problem(voter, node, cluster, bundle);
+          node == null ? Optional.empty() : findVoterProblem(voter, node, cluster, bundle);
       if (problem.isPresent()) {
         return problem;
       }
@@ -182,7 +182,7 @@ public final class VotersMismatch implements ClusterRule {
     return Optional.empty();
   }
 
-  private static Map<Integer, KafkaNode> controllers(KafkaCluster cluster) {
+  private static Map<Integer, KafkaNode> controllersById(KafkaCluster cluster) {
     Map<Integer, KafkaNode> controllers = new TreeMap<>();
     for (KafkaNode node : cluster.controllers()) {
       controllers.put(node.nodeId().orElseThrow(), node);
@@ -195,11 +195,11 @@ public final class VotersMismatch implements ClusterRule {
    * controller.
    */
   private static boolean hasMajority(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
-    Map<Integer, KafkaNode> controllers = controllers(cluster);
+    Map<Integer, KafkaNode> controllers = controllersById(cluster);
     int found = 0;
     for (Voter voter : voters.voters()) {
       KafkaNode node = controllers.get(voter.id());
-      found += node != null && problem(voter, node, cluster, bundle).isEmpty() ? 1 : 0;
+      found += node != null && findVoterProblem(voter, node, cluster, bundle).isEmpty() ? 1 : 0;
     }
     return voters.ids().containsAll(controllers.keySet())
         && found * 2 > voters.voters().size();
@@ -209,10 +209,10 @@ public final class VotersMismatch implements ClusterRule {
     return cluster.brokers().stream().anyMatch(node -> node.nodeId().equals(Optional.of(id)));
   }
 
-  private static Optional<String> problem(
+  private static Optional<String> findVoterProblem(
       Voter voter, KafkaNode node, KafkaCluster cluster, ManifestModel bundle) {
     ResolvedHost host = bundle.resolve(voter.host(), cluster);
-    Optional<KafkaNode> named = cluster.isSingle() && host.kind() == ResolvedHost.Kind.LOOPBACK
+    Optional<KafkaNode> named = cluster.isSingleNode() && host.kind() == ResolvedHost.Kind.LOOPBACK
         ? Optional.of(node)
         : bundle.nodeOf(host);
     if (host.kind() == ResolvedHost.Kind.OTHER_NAMESPACE
@@ -221,7 +221,7 @@ public final class VotersMismatch implements ClusterRule {
       return Optional.of("the voter %s is in the namespace %s, but %s is in %s"
           .formatted(voter, host.namespace(), node.podName(), node.namespace()));
     }
-    if (isUnknown(host)) {
+    if (isUnresolvable(host)) {
       return Optional.of(
           "the voter %s lacks a Service name, which a pod's DNS name requires; node %s is the pod %s"
               .formatted(voter, voter.id(), node.podName()));
@@ -251,10 +251,11 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /** Reports a voter whose host is a ClusterIP Service that does not expose the voter's port. */
-  private static void closedPort(Voters voters, KafkaCluster cluster, Reporter reporter) {
+  private static void checkVoterServicePorts(
+      Voters voters, KafkaCluster cluster, Reporter reporter) {
     for (Voter voter : voters.voters()) {
       ResolvedHost host = reporter.bundle().resolve(voter.host(), cluster);
-      if (!host.isServed(voter.port())) {
+      if (!host.mayExposePort(voter.port())) {
         Service service = host.service().orElseThrow();
         reporter
             .at(
@@ -267,19 +268,19 @@ public final class VotersMismatch implements ClusterRule {
             .help(
                 !service.isExternal()
                     ? "add the port to the Service"
-                        + (cluster.isSingle() ? ", or write localhost for the host" : "")
-                    : cluster.isSingle()
+                        + (cluster.isSingleNode() ? ", or write localhost for the host" : "")
+                    : cluster.isSingleNode()
                         ? "write localhost for the host"
                         // Do not suggest opening the port on an external Service: its clients could
                         // change the quorum.
                         : "write the host of the controller's pod: "
-                            + podOf(voter, cluster, reporter.bundle()));
+                            + podHostNameOf(voter, cluster, reporter.bundle()));
         return;
       }
     }
   }
 
-  private static String podOf(Voter voter, KafkaCluster cluster, ManifestModel bundle) {
+  private static String podHostNameOf(Voter voter, KafkaCluster cluster, ManifestModel bundle) {
     for (KafkaNode node : cluster.controllers()) {
       if (node.nodeId().equals(Optional.of(voter.id()))
           && !node.workload().subdomain().isEmpty()) {
@@ -289,11 +290,11 @@ public final class VotersMismatch implements ClusterRule {
     return "<pod>.<headless service>";
   }
 
-  private static String shown(Set<Integer> ids) {
+  private static String formatIds(Set<Integer> ids) {
     return ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 
-  private static String actual(KafkaCluster cluster) {
+  private static String formatControllerIds(KafkaCluster cluster) {
     return cluster.controllers().stream()
         .map(node -> node.nodeId().orElseThrow() + " (" + node.podName() + ")")
         .collect(Collectors.joining(", "));

@@ -33,21 +33,21 @@ public final class ApiValidation implements LintRule {
           report(place, fault, help.isEmpty() ? HELP : help, object, reporter);
       new FieldValidator(object, (node, fault) -> {}, faults).check(TypedValue.of(object));
       if (object.is("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
-        configMap(object, (place, fault) -> report(place, fault, HELP, object, reporter));
+        checkConfigMap(object, (place, fault) -> report(place, fault, HELP, object, reporter));
       }
     }
     for (Workload workload : bundle.workloads()) {
       BiConsumer<Place, String> faults =
           (place, fault) -> report(place, fault, HELP, workload.object(), reporter);
-      workload.podSpec().mapsAt("volumes").forEach(volume -> sources(volume, faults));
+      workload.podSpec().mapsAt("volumes").forEach(volume -> checkVolumeSources(volume, faults));
       for (Container container : workload.allContainers()) {
-        resources(container.node(), faults);
-        container.mounts().forEach(mount -> subPath(workload, mount.node(), faults));
+        checkResourceRequests(container.node(), faults);
+        container.mounts().forEach(mount -> checkSubPath(workload, mount.node(), faults));
       }
     }
   }
 
-  private static void configMap(K8sObject object, BiConsumer<Place, String> faults) {
+  private static void checkConfigMap(K8sObject object, BiConsumer<Place, String> faults) {
     long characters = 0;
     for (YamlMap.Entry entry : object.node().entriesAt("data")) {
       String key = entry.name();
@@ -67,7 +67,7 @@ public final class ApiValidation implements LintRule {
    * Reports a volume with more than one source. Null sources do not count, because patches use null
    * to remove a source.
    */
-  private static void sources(YamlMap volume, BiConsumer<Place, String> faults) {
+  private static void checkVolumeSources(YamlMap volume, BiConsumer<Place, String> faults) {
     List<String> sources = volume.byName().keySet().stream()
         .filter(key -> volume.at(key) instanceof YamlMap)
         .toList();
@@ -83,7 +83,8 @@ public final class ApiValidation implements LintRule {
    * Reports a subPath that points into a subdirectory of a ConfigMap or Secret volume. Without
    * {@code items}, such a volume has one file per key and no directories.
    */
-  private static void subPath(Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
+  private static void checkSubPath(
+      Workload workload, YamlMap mount, BiConsumer<Place, String> faults) {
     String path = mount.textAt("subPath");
     String source = workload.volumeSource(mount.textAt("name"));
     if (path.indexOf('/') > 0
@@ -100,7 +101,7 @@ public final class ApiValidation implements LintRule {
     }
   }
 
-  private static void resources(YamlNode container, BiConsumer<Place, String> faults) {
+  private static void checkResourceRequests(YamlNode container, BiConsumer<Place, String> faults) {
     for (YamlMap.Entry request : container.entriesAt("resources", "requests")) {
       Optional<Quantity> asked = Quantity.parse(request.value().textAt());
       Optional<Quantity> limit =
@@ -109,7 +110,8 @@ public final class ApiValidation implements LintRule {
         faults.accept(
             request.keyPlace(),
             "the %s request, %s, is above the limit, %s"
-                .formatted(request.name(), asked.get().canonical(), limit.get().canonical()));
+                .formatted(
+                    request.name(), asked.get().toCanonicalForm(), limit.get().toCanonicalForm()));
       }
     }
   }

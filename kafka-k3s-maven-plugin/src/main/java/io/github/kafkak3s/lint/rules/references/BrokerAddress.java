@@ -88,13 +88,13 @@ public record BrokerAddress(
       }
       for (Container.EnvEntry entry : container.env()) {
         if (entry.node().at("value") instanceof YamlScalar value) {
-          read(entry.name() + "=", value, Use.DIRECT, found);
+          collectAddresses(entry.name() + "=", value, Use.DIRECT, found);
         }
       }
       for (String field : List.of("command", "args")) {
         String before = "";
-        for (YamlScalar word : container.words(field)) {
-          read(before.startsWith("-") ? before + " " : "", word, Use.DIRECT, found);
+        for (YamlScalar word : container.commandWords(field)) {
+          collectAddresses(before.startsWith("-") ? before + " " : "", word, Use.DIRECT, found);
           before = word.text();
         }
       }
@@ -111,7 +111,7 @@ public record BrokerAddress(
           bundle
               .set()
               .find("ConfigMap", client.object().namespace(), reference.name())
-              .ifPresent(configMap -> configMap(configMap, reference, isByFile, found));
+              .ifPresent(configMap -> collectFromConfigMap(configMap, reference, isByFile, found));
         }
       }
     }
@@ -151,7 +151,7 @@ public record BrokerAddress(
     for (YamlNode trigger : scaler.node().itemsAt("spec", "triggers")) {
       if (TRIGGERS.contains(trigger.textAt("type"))
           && trigger.at("metadata", "bootstrapServers") instanceof YamlScalar servers) {
-        read("bootstrapServers=", servers, Use.DIRECT, found);
+        collectAddresses("bootstrapServers=", servers, Use.DIRECT, found);
       }
     }
     return List.copyOf(found);
@@ -160,7 +160,7 @@ public record BrokerAddress(
   /**
    * Groups addresses by source location. A client needs only one working address from each group.
    */
-  static Collection<List<BrokerAddress>> lists(List<BrokerAddress> addresses) {
+  static Collection<List<BrokerAddress>> groupBySourceLocation(List<BrokerAddress> addresses) {
     Map<Place, List<BrokerAddress>> lists = new LinkedHashMap<>();
     for (BrokerAddress address : addresses) {
       lists.computeIfAbsent(address.place(), place -> new ArrayList<>()).add(address);
@@ -179,7 +179,7 @@ public record BrokerAddress(
   }
 
   /** Returns every {@code host:port} in the environment variables and commands of a workload. */
-  public static List<BrokerAddress> anyOf(Workload client) {
+  public static List<BrokerAddress> findAllHostPorts(Workload client) {
     List<BrokerAddress> found = new ArrayList<>();
     for (Container container : client.allContainers()) {
       for (String field : List.of("env", "command", "args")) {
@@ -188,7 +188,7 @@ public record BrokerAddress(
           for (int i = 0; i < lines.length; i++) {
             Matcher matcher = ANY.matcher(lines[i]);
             while (matcher.find()) {
-              int port = Ports.number(matcher.group(2));
+              int port = Ports.parsePort(matcher.group(2));
               found.add(
                   new BrokerAddress("", matcher.group(1), port, Use.DIRECT, scalar, i + 1, ""));
             }
@@ -199,15 +199,15 @@ public record BrokerAddress(
     return List.copyOf(found);
   }
 
-  private static void configMap(
+  private static void collectFromConfigMap(
       K8sObject configMap, Reference reference, boolean isByFile, List<BrokerAddress> found) {
     for (YamlMap.Entry entry : configMap.node().entriesAt("data")) {
       if (entry.value() instanceof YamlScalar value
           && reference.key().orElse(entry.name()).equals(entry.name())) {
         if (value.text().indexOf('\n') < 0) {
-          read(entry.name() + "=", value, Use.CONFIG_MAP, found);
+          collectAddresses(entry.name() + "=", value, Use.CONFIG_MAP, found);
         } else if (isByFile) {
-          read("", value, Use.CONFIG_MAP, found);
+          collectAddresses("", value, Use.CONFIG_MAP, found);
         }
       }
     }
@@ -217,14 +217,15 @@ public record BrokerAddress(
    * Collects the addresses in a YAML scalar, skipping comments and lines with variables or
    * templates.
    */
-  private static void read(String before, YamlScalar node, Use use, List<BrokerAddress> found) {
+  private static void collectAddresses(
+      String before, YamlScalar node, Use use, List<BrokerAddress> found) {
     String[] lines = node.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       String line = i == 0 ? before + lines[i] : lines[i];
       if (line.indexOf('$') < 0 && !line.contains("{{") && !line.stripLeading().startsWith("#")) {
         Matcher wait = WAIT.matcher(line);
         while (use == Use.DIRECT && found.size() < MAX_ADDRESSES && wait.find()) {
-          int port = Ports.number(wait.group(2));
+          int port = Ports.parsePort(wait.group(2));
           found.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1, ""));
         }
         Matcher key = KEY.matcher(line);
@@ -233,7 +234,7 @@ public record BrokerAddress(
               isLiteral(before, node, line, key) ? line.substring(key.start(1)).strip() : "";
           Matcher address = ADDRESS.matcher(line).region(key.end(), line.length());
           while (found.size() < MAX_ADDRESSES && address.lookingAt()) {
-            int port = Ports.number(address.group(3));
+            int port = Ports.parsePort(address.group(3));
             String scheme = address.group(1) == null ? "" : address.group(1);
             found.add(new BrokerAddress(scheme, address.group(2), port, use, node, i + 1, literal));
             address.region(address.end(), line.length());
@@ -260,7 +261,7 @@ public record BrokerAddress(
    * Returns the listener behind this address in each Kafka workload, or an empty list if any
    * workload's listeners are unknown.
    */
-  List<NodeListener> listeners(ManifestModel bundle, ResolvedHost target) {
+  List<NodeListener> findTargetListeners(ManifestModel bundle, ResolvedHost target) {
     List<NodeListener> listeners = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
       if (target.refersTo(node.workload())) {

@@ -139,10 +139,11 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
           case SERVICE, POD -> true;
           default -> false;
         });
-    for (List<BrokerAddress> list : BrokerAddress.lists(addresses)) {
+    for (List<BrokerAddress> list : BrokerAddress.groupBySourceLocation(addresses)) {
       List<Fault> faults = list.stream()
-          .flatMap(
-              address -> fault(client, dns.apply(address.host()), isAlone, address.port()).stream())
+          .flatMap(address ->
+              findAddressProblem(client, dns.apply(address.host()), isAlone, address.port())
+                  .stream())
           .toList();
       BrokerAddress first = list.get(0);
       // A client needs only one working bootstrap address, so report the list only if every address
@@ -166,7 +167,8 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     }
   }
 
-  private Optional<Fault> fault(K8sObject client, ResolvedHost host, boolean isAlone, int port) {
+  private Optional<Fault> findAddressProblem(
+      K8sObject client, ResolvedHost host, boolean isAlone, int port) {
     if (host.kind() == ResolvedHost.Kind.LOOPBACK) {
       return isAlone && isBrokerPort(port)
           ? Optional.of(new Fault(
@@ -183,19 +185,19 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     return switch (host.kind()) {
       case OTHER_NAMESPACE ->
         bundle.firstNodes().stream().anyMatch(node -> host.refersTo(node.workload()))
-            ? Optional.of(elsewhere(client, host))
-            : noService(host, port);
+            ? Optional.of(wrongNamespaceProblem(client, host))
+            : findMissingServiceProblem(host, port);
       case BARE_POD ->
         Optional.of(new Fault(
             ERROR,
             "this is the name of a pod, which does not resolve",
             "use the Service of the brokers, or <pod>.<headless service>"));
-      case UNKNOWN_LABEL, NO_SERVICE -> noService(host, port);
+      case UNKNOWN_LABEL, NO_SERVICE -> findMissingServiceProblem(host, port);
       default -> Optional.empty();
     };
   }
 
-  private Fault elsewhere(K8sObject client, ResolvedHost host) {
+  private Fault wrongNamespaceProblem(K8sObject client, ResolvedHost host) {
     boolean isShort =
         host.namespace().equals(client.is("ScaledObject") ? KEDA_NAMESPACE : client.namespace());
     String own = host.pod()
@@ -215,7 +217,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
                 own));
   }
 
-  private Optional<Fault> noService(ResolvedHost host, int port) {
+  private Optional<Fault> findMissingServiceProblem(ResolvedHost host, int port) {
     boolean isHere = host.host().indexOf('.') < 0
         || bundle.firstNodes().stream().anyMatch(node -> node.namespace().equals(host.namespace()));
     return isHere && isBrokerPort(port)
@@ -247,13 +249,13 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     }
     Container only = client.containers().get(0);
     for (YamlNode port : only.node().itemsAt("ports")) {
-      if (isBrokerPort(Ports.number(port.textAt("containerPort")))) {
+      if (isBrokerPort(Ports.parsePort(port.textAt("containerPort")))) {
         return false;
       }
     }
     // A Kafka image does not run a broker if its command starts a different program.
-    return !only.image().kafka().isKnown()
-        || !only.words("command").isEmpty()
+    return !only.image().kafkaImageFamily().isKnown()
+        || !only.commandWords("command").isEmpty()
             && only.commandLine().stream()
                 .noneMatch(word ->
                     word.text().contains("server-start") || word.text().contains("docker/run"));

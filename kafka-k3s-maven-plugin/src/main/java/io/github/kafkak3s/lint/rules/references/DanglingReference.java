@@ -47,12 +47,13 @@ public final class DanglingReference implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    boolean isReadable = bundle.set().otherDocuments().stream().noneMatch(EncryptedDocument::is);
+    boolean isReadable =
+        bundle.set().otherDocuments().stream().noneMatch(EncryptedDocument::isFullyEncrypted);
     Set<String> made = ObjectSources.possibleNames(bundle);
     MisplacedObjects misplaced = new MisplacedObjects(bundle);
     new SyncWaves(bundle, reporter).check();
     for (Workload workload : bundle.workloads()) {
-      for (Mount mount : Mounts.undeclared(workload)) {
+      for (Mount mount : Mounts.findUndeclaredMounts(workload)) {
         reporter
             .at(
                 mount.place(),
@@ -61,7 +62,7 @@ public final class DanglingReference implements LintRule {
             .impact(Impact.REJECTED)
             .consequence("the API server rejects the " + workload.object().kind())
             .affectsKafka()
-            .help(Mounts.help(workload, mount));
+            .help(Mounts.helpText(workload, mount));
       }
       for (Reference reference : Reference.of(workload)) {
         if (reference.isOptional()) {
@@ -72,12 +73,12 @@ public final class DanglingReference implements LintRule {
         Optional<K8sObject> object =
             bundle.set().find(reference.kind(), namespace, reference.name());
         if (object.isPresent()) {
-          unusable(workload, reference, object.get(), reporter);
+          reportIfUnusable(workload, reference, object.get(), reporter);
         } else if (isReadable
             && reporter.hasAll(reference.kind())
             && !made.contains(reference.name())
-            && misplaced.intendedBy(reference).isEmpty()) {
-          missing(workload, reference, reporter);
+            && misplaced.findIntendedObject(reference).isEmpty()) {
+          reportMissingObject(workload, reference, reporter);
         }
       }
     }
@@ -86,7 +87,8 @@ public final class DanglingReference implements LintRule {
     }
   }
 
-  private static void missing(Workload workload, Reference reference, Reporter reporter) {
+  private static void reportMissingObject(
+      Workload workload, Reference reference, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     boolean isElsewhere =
         BUILT_IN_OBJECTS.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
@@ -100,7 +102,8 @@ public final class DanglingReference implements LintRule {
     if (!isElsewhere && !isSaidBefore) {
       // A single Kafka node has no peers that need the Service for DNS names. If a host name under
       // the Service is used anyway, KK5016 reports it.
-      boolean hasNoPeers = reference.use() == Reference.Use.PEERS && bundle.isOneNode();
+      boolean hasNoPeers =
+          reference.use() == Reference.Use.PEERS && bundle.hasOnlySingleNodeClusters();
       boolean isOfCluster = reference.use() == Reference.Use.STORAGE_CLASS
           && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
       boolean isMisspelt = isMisspelt(reference, bundle);
@@ -117,7 +120,7 @@ public final class DanglingReference implements LintRule {
                   ? Severity.INFO
                   : mayLiveOutside || hasNoPeers ? WARNING : ERROR)
           .impact(hasNoPeers ? Impact.IN_PRODUCTION : Impact.CANNOT_RUN)
-          .consequence(hasNoPeers ? "the pod has no DNS name" : consequence(reference))
+          .consequence(hasNoPeers ? "the pod has no DNS name" : describeConsequence(reference))
           .help(
               mayLiveOutside
                   ? "create it before the pods, or add it to the bundle"
@@ -125,7 +128,7 @@ public final class DanglingReference implements LintRule {
     }
   }
 
-  private static void unusable(
+  private static void reportIfUnusable(
       Workload workload, Reference reference, K8sObject object, Reporter reporter) {
     if (reference.kind().equals("Secret")) {
       SecretNotBase64.firstInvalidEntry(object)
@@ -134,11 +137,11 @@ public final class DanglingReference implements LintRule {
                   reference.place(),
                   "%s of %s refers to the Secret %s, which the API server rejects"
                       .formatted(reference.by(), workload.displayName(), reference.name()))
-              .consequence(consequence(reference))
+              .consequence(describeConsequence(reference))
               .help("correct the Secret, and apply it before the pods")
               .related(fault.keyPlace(), "not base64")
               .causedBy("KK1001"));
-    } else if (reference.kind().equals("ConfigMap") && lacks(object, reference)) {
+    } else if (reference.kind().equals("ConfigMap") && lacksReferencedKey(object, reference)) {
       reporter
           .at(
               reference.place(),
@@ -148,7 +151,7 @@ public final class DanglingReference implements LintRule {
                       workload.displayName(),
                       reference.key().get(),
                       reference.name()))
-          .consequence(consequence(reference))
+          .consequence(describeConsequence(reference))
           .help("add the key, or correct its name")
           .related(object.place(), "the ConfigMap");
     }
@@ -190,18 +193,18 @@ public final class DanglingReference implements LintRule {
     return CLUSTER_WIDE.contains(reference.kind()) || reference.use() == Reference.Use.IMAGE_PULL;
   }
 
-  private static boolean lacks(K8sObject configMap, Reference reference) {
+  private static boolean lacksReferencedKey(K8sObject configMap, Reference reference) {
     return reference.key().isPresent()
         && !configMap.isFilledInCluster()
-        && !has(configMap, "data", reference.key().get())
-        && !has(configMap, "binaryData", reference.key().get());
+        && !containsKey(configMap, "data", reference.key().get())
+        && !containsKey(configMap, "binaryData", reference.key().get());
   }
 
-  private static boolean has(K8sObject configMap, String field, String key) {
+  private static boolean containsKey(K8sObject configMap, String field, String key) {
     return configMap.node().at(field) instanceof YamlMap map && map.byName().containsKey(key);
   }
 
-  private static String consequence(Reference reference) {
+  private static String describeConsequence(Reference reference) {
     return switch (reference.use()) {
       case FILES -> "the pods stay in ContainerCreating or Init:0/1 (FailedMount)";
       case CLAIM -> "the pods stay Pending";

@@ -43,7 +43,7 @@ public final class DuplicateListKey implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
-      pod(workload, reporter);
+      checkPodSpec(workload, reporter);
     }
     for (K8sObject service : bundle.set().ofKind("Service")) {
       check(
@@ -55,7 +55,7 @@ public final class DuplicateListKey implements LintRule {
     }
   }
 
-  private static void pod(Workload workload, Reporter reporter) {
+  private static void checkPodSpec(Workload workload, Reporter reporter) {
     YamlNode spec = workload.podSpec();
     List<YamlNode> containers = new ArrayList<>(spec.itemsAt("initContainers"));
     containers.addAll(spec.itemsAt("containers"));
@@ -92,7 +92,7 @@ public final class DuplicateListKey implements LintRule {
     String[] names = keys.split(" ");
     Map<String, YamlNode> first = new HashMap<>();
     for (YamlNode item : items) {
-      String key = key(item, names);
+      String key = mergeKeyOf(item, names);
       YamlNode other = key.isBlank() ? null : first.putIfAbsent(key, item);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
@@ -103,13 +103,13 @@ public final class DuplicateListKey implements LintRule {
             .related(other.place(), "the first one");
         if (effect.isAccepted()
             && reporter.bundle().set().objects().stream().noneMatch(K8sObject::usesFlux)) {
-          report.latent();
+          report.markLatent();
         }
       }
     }
   }
 
-  private static String key(YamlNode item, String[] keys) {
+  private static String mergeKeyOf(YamlNode item, String[] keys) {
     // Skip an item that lacks its first key field. Tolerations are the exception, because their key
     // field is optional.
     if (keys.length < 3 && item.textAt(keys[0]).isEmpty()) {

@@ -33,7 +33,7 @@ public final class DuplicateObject implements LintRule {
             .affectsKafka()
             .related(other.place(), "the first one");
         if (!isBuilt) {
-          report.latent();
+          report.markLatent();
         }
       }
     }

@@ -56,7 +56,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
       }
     }
     if (ApiGroups.isBuiltIn(object.group())) {
-      name();
+      checkName();
     }
   }
 
@@ -64,9 +64,10 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
     for (Demand demand : demands.fields()) {
       YamlNode field = map.at(demand.field());
       if (!isAbsent(field)) {
-        value(field, demand);
+        checkValue(field, demand);
       } else if (demand.isRequired()) {
-        faults.add(value.place(), "%s has no %s".formatted(where(value), demand.field()), "");
+        faults.add(
+            value.place(), "%s has no %s".formatted(describePath(value), demand.field()), "");
       }
     }
     for (FieldConflict conflict : demands.conflicts()) {
@@ -78,50 +79,55 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
           value.place(),
           "%s must have one of %s, not %s"
               .formatted(
-                  where(value), String.join(", ", demands.one()), count == 0 ? "none" : count),
+                  describePath(value),
+                  String.join(", ", demands.one()),
+                  count == 0 ? "none" : count),
           "");
     }
     if (!demands.some().isEmpty() && demands.some().stream().noneMatch(each -> isSet(map, each))) {
       faults.add(
           value.place(),
-          "%s has none of %s".formatted(where(value), String.join(", ", demands.some())),
+          "%s has none of %s".formatted(describePath(value), String.join(", ", demands.some())),
           "");
     }
   }
 
-  private void value(YamlNode node, Demand demand) {
+  private void checkValue(YamlNode node, Demand demand) {
     if (node instanceof YamlList list) {
-      list.items().forEach(item -> value(item, demand));
+      list.items().forEach(item -> checkValue(item, demand));
     } else if (node instanceof YamlMap map && demand.syntax().isPresent()) {
-      labels(map, demand.syntax().get());
+      checkMapEntries(map, demand.syntax().get());
     } else if (node instanceof YamlScalar scalar && !ManifestValues.isVariable(scalar)) {
-      demand.syntax().ifPresent(each -> text(scalar, each));
-      Optional<String> fault = demand.fault(scalar.text());
+      demand.syntax().ifPresent(each -> checkSyntax(scalar, each));
+      Optional<String> fault = demand.validationError(scalar.text());
       if (fault.isPresent()) {
         faults.add(
             scalar.place(),
-            "%s: %s %s".formatted(TypedValue.path(scalar), Texts.shown(scalar.text()), fault.get()),
-            NearestName.hint(scalar.text(), demand.choices()));
+            "%s: %s %s"
+                .formatted(
+                    TypedValue.path(scalar), Texts.shortenForDisplay(scalar.text()), fault.get()),
+            NearestName.didYouMeanHint(scalar.text(), demand.choices()));
       }
     }
   }
 
-  private void labels(YamlMap map, FieldSyntax values) {
+  private void checkMapEntries(YamlMap map, FieldSyntax values) {
     for (YamlMap.Entry entry : map.entries()) {
-      Optional<String> fault = values.appliesToMap() ? Names.key(entry.name()) : Optional.empty();
+      Optional<String> fault =
+          values.appliesToMap() ? Names.checkLabelKey(entry.name()) : Optional.empty();
       if (fault.isPresent()) {
         syntax.add(
             entry.value(), "under the key %s, which is %s".formatted(entry.name(), fault.get()));
       }
       if (entry.value() instanceof YamlScalar scalar) {
-        text(scalar, values);
+        checkSyntax(scalar, values);
       }
     }
   }
 
-  private void text(YamlScalar scalar, FieldSyntax expected) {
+  private void checkSyntax(YamlScalar scalar, FieldSyntax expected) {
     if (!scalar.isNull() && !ManifestValues.isVariable(scalar)) {
-      expected.fault(scalar.text()).ifPresent(fault -> syntax.add(scalar, fault));
+      expected.validationError(scalar.text()).ifPresent(fault -> syntax.add(scalar, fault));
     }
   }
 
@@ -129,7 +135,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
    * Validates the object's name. Services and Namespaces need a DNS label; RBAC objects and
    * PodDisruptionBudgets accept any text.
    */
-  private void name() {
+  private void checkName() {
     YamlNode name = object.node().at("metadata", "name");
     if (isAbsent(name)) {
       if (isAbsent(object.node().at("metadata", "generateName"))) {
@@ -137,19 +143,19 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
       }
     } else if (name instanceof YamlScalar scalar) {
       switch (object.kind()) {
-        case "Service", "Namespace" -> text(scalar, FieldSyntax.LABEL);
+        case "Service", "Namespace" -> checkSyntax(scalar, FieldSyntax.LABEL);
         case "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding", "PodDisruptionBudget" -> {}
-        default -> text(scalar, FieldSyntax.NAME);
+        default -> checkSyntax(scalar, FieldSyntax.NAME);
       }
     }
     for (YamlNode claim : object.node().itemsAt("spec", "volumeClaimTemplates")) {
       if (claim.at("metadata", "name") instanceof YamlScalar scalar) {
-        text(scalar, FieldSyntax.NAME);
+        checkSyntax(scalar, FieldSyntax.NAME);
       }
     }
   }
 
-  private static String where(TypedValue value) {
+  private static String describePath(TypedValue value) {
     return value.path().isEmpty() ? "the object" : value.path();
   }
 

@@ -33,9 +33,9 @@ record ForeignPath(Container container, Reporter reporter) {
     UnknownTool.of(container).ifPresent(this::report);
     for (YamlScalar word : container.commandLine()) {
       for (Map.Entry<String, KafkaImage> each : OWNERS.entrySet()) {
-        int at = start(word.text(), each.getKey());
+        int at = indexOfPathPrefix(word.text(), each.getKey());
         if (at >= 0) {
-          report(each, path(word.text(), at), word.place());
+          report(each, extractPathAt(word.text(), at), word.place());
         }
       }
     }
@@ -48,7 +48,7 @@ record ForeignPath(Container container, Reporter reporter) {
   void check(ContainerRun run) {
     List<String> inline = container.commandLine().stream().map(YamlScalar::text).toList();
     for (int i = 0; i < run.runs().size(); i++) {
-      String script = run.scripts().get(i).text().shown("");
+      String script = run.scripts().get(i).text().renderWithPlaceholder("");
       if (!inline.contains(script)) {
         List<Command> commands = new ArrayList<>(run.runs().get(i).commands());
         for (ScriptRun.Start start : run.runs().get(i).starts()) {
@@ -56,7 +56,7 @@ record ForeignPath(Container container, Reporter reporter) {
         }
         UnknownTool.of(container, script, commands).ifPresent(this::report);
         for (Command command : commands) {
-          String path = command.words().get(0).text().known().orElse("");
+          String path = command.words().get(0).text().valueIfKnown().orElse("");
           for (Map.Entry<String, KafkaImage> each : OWNERS.entrySet()) {
             if (command.certain() && path.startsWith(each.getKey())) {
               report(each, path, command.place());
@@ -72,7 +72,8 @@ record ForeignPath(Container container, Reporter reporter) {
         .at(
             tool.place(),
             "%s does not exist in the image %s"
-                .formatted(Texts.shown(tool.name()), container.image().text()))
+                .formatted(
+                    Texts.shortenForDisplay(tool.name()), container.image().text()))
         .consequence("the command fails: command not found")
         .help(
             tool.nameInImage().isEmpty()
@@ -81,7 +82,7 @@ record ForeignPath(Container container, Reporter reporter) {
   }
 
   private void report(Map.Entry<String, KafkaImage> owner, String path, Place place) {
-    KafkaImage image = container.image().kafka();
+    KafkaImage image = container.image().kafkaImageFamily();
     if (image.isKnown()
         && !image.ownPaths().contains(owner.getKey())
         && container.mountOf(owner.getKey() + "x").isEmpty()) {
@@ -104,13 +105,13 @@ record ForeignPath(Container container, Reporter reporter) {
    * Returns the index of the first occurrence of a path prefix, or -1 if it is missing or does not
    * start a shell word.
    */
-  private static int start(String text, String prefix) {
+  private static int indexOfPathPrefix(String text, String prefix) {
     int at = text.indexOf(prefix);
     boolean isWord = at == 0 || at > 0 && " \t\n\"'=;&|(".indexOf(text.charAt(at - 1)) >= 0;
     return isWord ? at : -1;
   }
 
-  private static String path(String text, int at) {
+  private static String extractPathAt(String text, int at) {
     int end = at;
     while (end < text.length() && " \t\n\"';&|)".indexOf(text.charAt(end)) < 0) {
       end++;

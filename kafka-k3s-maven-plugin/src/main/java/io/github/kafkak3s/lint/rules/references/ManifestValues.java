@@ -22,7 +22,7 @@ final class ManifestValues {
    * Returns the type error as a message fragment to follow the value. Returns empty if the value is
    * valid or null.
    */
-  static Optional<String> fault(String name, YamlNode node, Shape shape) {
+  static Optional<String> findTypeError(String name, YamlNode node, Shape shape) {
     if (node instanceof YamlScalar scalar && (scalar.isNull() || isVariable(scalar))) {
       return Optional.empty();
     }
@@ -32,7 +32,7 @@ final class ManifestValues {
       case LIST -> node instanceof YamlList ? Optional.empty() : Optional.of("not a list");
       default ->
         node instanceof YamlScalar scalar
-            ? scalar(name, scalar, shape)
+            ? findScalarTypeError(name, scalar, shape)
             : Optional.of("instead of a single value");
     };
   }
@@ -45,9 +45,9 @@ final class ManifestValues {
     return scalar.text().contains("${") && VARIABLE.matcher(scalar.text()).find();
   }
 
-  private static Optional<String> scalar(String name, YamlScalar scalar, Shape shape) {
+  private static Optional<String> findScalarTypeError(String name, YamlScalar scalar, Shape shape) {
     if (shape == Shape.QUANTITY) {
-      return quantity(scalar.text());
+      return findQuantityError(scalar.text());
     }
     Optional<ScalarTypes.Type> type = ScalarTypes.implicitType(scalar);
     boolean isNumber = type.equals(Optional.of(ScalarTypes.Type.NUMBER));
@@ -60,20 +60,22 @@ final class ManifestValues {
       case BOOLEAN -> isBoolean ? Optional.empty() : Optional.of("not true or false");
       case NUMBER -> isNumber ? Optional.empty() : Optional.of("not a number");
       case INTEGER ->
-        isNumber && isWhole(scalar.text())
+        isNumber && isWholeNumber(scalar.text())
             ? Optional.empty()
             : Optional.of(scalar.isPlain() ? "not an integer" : "a string, not an integer");
       case PORT ->
-        isNumber && isWhole(scalar.text()) ? Optional.empty() : numberOrText(name, scalar.text());
+        isNumber && isWholeNumber(scalar.text())
+            ? Optional.empty()
+            : findIntOrStringError(name, scalar.text());
       default -> Optional.empty();
     };
   }
 
-  private static boolean isWhole(String text) {
+  private static boolean isWholeNumber(String text) {
     return text.indexOf('.') < 0 && text.indexOf('e') < 0 && text.indexOf('E') < 0;
   }
 
-  private static Optional<String> quantity(String text) {
+  private static Optional<String> findQuantityError(String text) {
     if (Quantity.parse(text).isPresent()) {
       return Optional.empty();
     }
@@ -85,16 +87,18 @@ final class ManifestValues {
             : "not a quantity such as 500m, 2, 512Mi or 10Gi");
   }
 
-  private static Optional<String> numberOrText(String name, String text) {
+  private static Optional<String> findIntOrStringError(String name, String text) {
     if (name.equals("targetPort") && text.isEmpty()) {
-      return Optional.empty(); // The API server treats an empty targetPort like 0 and defaults it to the Service's port.
+      return Optional
+          .empty(); // The API server treats an empty targetPort like 0 and defaults it to the
+      // Service's port.
     }
     if (name.equals("port") || name.equals("targetPort")) {
-      return Names.portName(text).map(fault -> "not a port name: " + fault);
+      return Names.checkPortName(text).map(fault -> "not a port name: " + fault);
     }
     boolean isPercentage = text.length() > 1
         && text.endsWith("%")
-        && Digits.only(text.substring(0, text.length() - 1));
+        && Digits.containsOnlyDigits(text.substring(0, text.length() - 1));
     return isPercentage
         ? Optional.empty()
         : Optional.of("neither an integer without quotes nor a percentage");

@@ -25,25 +25,25 @@ final class MisplacedObjects {
   }
 
   /** Returns the object in another namespace that a reference probably intends. */
-  Optional<K8sObject> intendedBy(Reference reference) {
+  Optional<K8sObject> findIntendedObject(Reference reference) {
     if (found == null) {
-      found = find();
+      found = indexMisplacedObjects();
     }
-    return Optional.ofNullable(found.get(key(reference.kind(), reference.name())));
+    return Optional.ofNullable(found.get(indexKey(reference.kind(), reference.name())));
   }
 
-  private Map<String, K8sObject> find() {
+  private Map<String, K8sObject> indexMisplacedObjects() {
     Map<String, Set<String>> needed = new HashMap<>();
     for (Workload workload : bundle.workloads()) {
       for (Reference reference : Reference.of(workload)) {
         needed
-            .computeIfAbsent(key(reference.kind(), reference.name()), key -> new HashSet<>())
+            .computeIfAbsent(indexKey(reference.kind(), reference.name()), key -> new HashSet<>())
             .add(workload.object().namespace());
       }
     }
     Map<String, K8sObject> misplaced = new HashMap<>();
     for (K8sObject object : bundle.set().objects()) {
-      String key = key(object.kind(), object.name());
+      String key = indexKey(object.kind(), object.name());
       Set<String> namespaces = needed.getOrDefault(key, Set.of());
       // An object or workload without a namespace may end up in any namespace.
       boolean isNeeded = namespaces.contains(object.namespace())
@@ -56,7 +56,7 @@ final class MisplacedObjects {
     return misplaced;
   }
 
-  private static String key(String kind, String name) {
+  private static String indexKey(String kind, String name) {
     return kind + "/" + name;
   }
 }

@@ -48,13 +48,14 @@ public final class MissingPath implements LintRule {
       }
       Optional<String> config = node.start().configPath();
       if (config.isPresent()) {
-        checkMountedFile(node, config.get(), place(node, config.get()), reporter);
+        checkMountedFile(node, config.get(), findPathLocation(node, config.get()), reporter);
       }
       if (node.index() == 0) {
         if (config.isPresent()) {
-          checkFileExists(node, config.get(), place(node, config.get()), reporter);
+          checkFileExists(node, config.get(), findPathLocation(node, config.get()), reporter);
         }
-        Optional<YamlScalar> program = ContainerScript.program(node.container().commandLine());
+        Optional<YamlScalar> program =
+            ContainerScript.findProgram(node.container().commandLine());
         if (program.isPresent()) {
           checkFileExists(node, program.get().text(), program.get().place(), reporter);
         }
@@ -143,7 +144,7 @@ public final class MissingPath implements LintRule {
    * it.
    */
   private static void reportWrittenTooLate(KafkaNode node, String path, Reporter reporter) {
-    if (node.container().image().kafka().mayContain(path)) {
+    if (node.container().image().kafkaImageFamily().mayContain(path)) {
       return;
     }
     reporter
@@ -160,7 +161,7 @@ public final class MissingPath implements LintRule {
   private static void reportMissingFormatConfig(KafkaNode node, String path, Reporter reporter) {
     Container container = node.format().container().orElseThrow();
     boolean isInit = node.workload().initContainers().contains(container);
-    String hint = NearestName.hint(path, paths(node));
+    String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
     reporter
         .at(
             node.format().place(),
@@ -179,11 +180,11 @@ public final class MissingPath implements LintRule {
     if (!node.image().isKnown()
         || !isPath(path)
         || isSystemPath(path)
-        || node.container().image().kafka().mayContain(path)
+        || node.container().image().kafkaImageFamily().mayContain(path)
         || mayBeProvided(node, path)) {
       return;
     }
-    String hint = NearestName.hint(path, paths(node));
+    String hint = NearestName.didYouMeanHint(path, mountedFilePaths(node));
     reporter
         .at(
             place,
@@ -225,7 +226,7 @@ public final class MissingPath implements LintRule {
           isWritten |= start.files().containsKey(path);
         }
         for (Command command : run.commands()) {
-          isWritten |= !WRITES_NOTHING.contains(command.program().known().orElse(""))
+          isWritten |= !WRITES_NOTHING.contains(command.program().valueIfKnown().orElse(""))
               && !ENTRYPOINTS.contains(command.words().get(0).text().raw());
         }
         if (isWritten) {
@@ -240,7 +241,7 @@ public final class MissingPath implements LintRule {
    * Returns the source location of a path in the container's command, or the location of the start
    * command if the path is inside a script.
    */
-  private static Place place(KafkaNode node, String path) {
+  private static Place findPathLocation(KafkaNode node, String path) {
     for (YamlScalar word : node.container().commandLine()) {
       if (word.text().equals(path)) {
         return word.place();
@@ -253,7 +254,7 @@ public final class MissingPath implements LintRule {
     return word.startsWith("/") && word.chars().allMatch(c -> " \n\t$*?;&|=,".indexOf(c) < 0);
   }
 
-  private static List<String> paths(KafkaNode node) {
+  private static List<String> mountedFilePaths(KafkaNode node) {
     return node.files().stream().map(ConfigFile::path).toList();
   }
 
@@ -261,12 +262,14 @@ public final class MissingPath implements LintRule {
   private static void checkMountedFile(
       KafkaNode node, String path, Place place, Reporter reporter) {
     Optional<Mount> mount = node.container().mountOf(path);
-    if (mount.isEmpty() || mount.get().path().equals(path) || !isKnown(node, mount.get(), path)) {
+    if (mount.isEmpty()
+        || mount.get().path().equals(path)
+        || !isMountContentKnown(node, mount.get(), path)) {
       return;
     }
-    List<String> files = paths(node);
+    List<String> files = mountedFilePaths(node);
     if (files.stream().noneMatch(file -> (file + "/").startsWith(path + "/"))) {
-      String hint = NearestName.hint(path, files);
+      String hint = NearestName.didYouMeanHint(path, files);
       reporter
           .at(
               place,
@@ -279,7 +282,7 @@ public final class MissingPath implements LintRule {
     }
   }
 
-  private static boolean isKnown(KafkaNode node, Mount mount, String path) {
+  private static boolean isMountContentKnown(KafkaNode node, Mount mount, String path) {
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     boolean isOfKeys = volume.isPresent()
         && (volume.get().at("configMap") != null || volume.get().at("secret") != null);
@@ -287,7 +290,7 @@ public final class MissingPath implements LintRule {
     // not one of those files.
     boolean isOfCopies = mount.readOnly()
         && node.start().configPath().equals(Optional.of(path))
-        && node.started().readText().isEmpty()
+        && node.started().propertiesFileText().isEmpty()
         && !node.started().files().mayHold(path);
     return (isOfKeys || isOfCopies) && mount.subPath().isEmpty() && hasFiles(node, mount);
   }

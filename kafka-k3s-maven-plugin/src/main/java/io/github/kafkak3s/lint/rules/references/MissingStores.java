@@ -34,13 +34,13 @@ record MissingStores(KafkaNode node, Reporter reporter) {
     }
     for (NodeListener listener : node.listeners()) {
       if (listener.isEncrypted() && (node.loadsStores(listener) || node.reloadsCertificates())) {
-        if (isWithoutKey(listener)) {
-          withoutKey(listener);
+        if (lacksPrivateKey(listener)) {
+          reportMissingKeyStore(listener);
           return;
         }
         for (String option : OPTIONS) {
           Optional<NodeOption> setting =
-              node.declared().firstExplicit(List.of(listener.option(option), option));
+              node.declared().firstExplicit(List.of(listener.prefixedPropertyName(option), option));
           String path = setting.flatMap(NodeOption::value).map(String::trim).orElse("");
           if (path.startsWith("/")
               && !SYSTEM_TRUST_STORE.matcher(path).matches()
@@ -53,23 +53,24 @@ record MissingStores(KafkaNode node, Reporter reporter) {
     }
   }
 
-  private boolean isWithoutKey(NodeListener listener) {
+  private boolean lacksPrivateKey(NodeListener listener) {
     boolean isLacking = node.environment().complete()
         && node.environment().all().stream()
             .noneMatch(variable -> variable.name().contains("KEYSTORE"));
     for (String option : KEYS) {
-      isLacking &= node.declared().lacks(option) && node.declared().lacks(listener.option(option));
+      isLacking &= node.declared().lacks(option)
+          && node.declared().lacks(listener.prefixedPropertyName(option));
     }
     return isLacking;
   }
 
-  private void withoutKey(NodeListener listener) {
+  private void reportMissingKeyStore(NodeListener listener) {
     reporter
         .at(
             node.declared().withDefaults("listeners").orElseThrow().keyPlace(),
             "the listener %s of %s uses %s, but no key store is set"
                 .formatted(listener.name(), node.podName(), listener.protocol().orElseThrow()))
-        .impact(node.isBetweenNodes(listener) ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
+        .impact(node.isInterNodeListener(listener) ? Impact.CANNOT_RUN : Impact.CANNOT_SERVE)
         .consequence(
             "Kafka starts without a certificate, and every connection to the listener fails"
                 + " (handshake_failure)")
@@ -81,7 +82,7 @@ record MissingStores(KafkaNode node, Reporter reporter) {
   private void report(NodeListener listener, NodeOption setting, String path) {
     reporter
         .at(
-            setting.givenAt(),
+            setting.definitionPlace(),
             "%s of the listener %s is %s, which does not exist in %s"
                 .formatted(setting.name(), listener.name(), path, node.podName()))
         .consequence("Kafka exits at startup: Failed to load SSL "

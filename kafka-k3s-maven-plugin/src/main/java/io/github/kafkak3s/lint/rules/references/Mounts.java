@@ -11,13 +11,13 @@ final class Mounts {
   private Mounts() {}
 
   /** Returns the mounts whose volumes the pods do not declare. */
-  static List<Mount> undeclared(Workload workload) {
+  static List<Mount> findUndeclaredMounts(Workload workload) {
     List<Mount> undeclared = new ArrayList<>();
     for (Container container : workload.allContainers()) {
       for (Mount mount : container.mounts()) {
         if (!mount.volume().isEmpty()
             && workload.volume(mount.volume()).isEmpty()
-            && workload.claim(mount.volume()).isEmpty()) {
+            && workload.findClaimTemplate(mount.volume()).isEmpty()) {
           undeclared.add(mount);
         }
       }
@@ -26,7 +26,7 @@ final class Mounts {
   }
 
   /** Returns help text for a mount whose volume is not declared. */
-  static String help(Workload workload, Mount mount) {
+  static String helpText(Workload workload, Mount mount) {
     List<String> names = new ArrayList<>();
     workload.volumes().forEach(volume -> names.add(volume.textAt("name")));
     workload.claimTemplates().forEach(claim -> names.add(claim.textAt("metadata", "name")));

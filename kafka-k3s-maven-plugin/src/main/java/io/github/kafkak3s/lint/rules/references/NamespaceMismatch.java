@@ -40,7 +40,7 @@ public final class NamespaceMismatch implements LintRule {
       others.add(part.namespace());
       isAlone &= !K8sObject.maybeSameNamespace(part.namespace(), own);
     }
-    Optional<K8sObject> only = onlyNamespace(bundle);
+    Optional<K8sObject> only = findSoleUnusedNamespace(bundle);
     if (!isDeclared && (only.isPresent() || isAlone && others.size() == 1)) {
       String other = only.isPresent() ? only.get().name() : others.iterator().next();
       Reporter.FindingBuilder report = report(workload.object(), own, other, reporter);
@@ -54,7 +54,7 @@ public final class NamespaceMismatch implements LintRule {
         Reporter.FindingBuilder report = report(part, part.namespace(), own, reporter)
             .related(workload.object().place(), workload.displayName());
         if (part.is("PodDisruptionBudget") || part.is("NetworkPolicy")) {
-          report.latent();
+          report.markLatent();
         }
       }
     }
@@ -74,7 +74,7 @@ public final class NamespaceMismatch implements LintRule {
   }
 
   /** Returns the bundle's only Namespace object, if no workload is in that namespace. */
-  private static Optional<K8sObject> onlyNamespace(ManifestModel bundle) {
+  private static Optional<K8sObject> findSoleUnusedNamespace(ManifestModel bundle) {
     List<K8sObject> namespaces = bundle.set().ofKind("Namespace");
     boolean isUnused = namespaces.size() == 1
         && bundle.workloads().stream()
@@ -94,13 +94,13 @@ public final class NamespaceMismatch implements LintRule {
         bundle
             .set()
             .find(reference.kind(), own, reference.name())
-            .or(() -> misplaced.intendedBy(reference))
+            .or(() -> misplaced.findIntendedObject(reference))
             .ifPresent(parts::add);
       }
     }
     for (K8sObject object : bundle.set().objects()) {
       if (SELECTING.contains(object.kind())) {
-        Selector selector = selector(object);
+        Selector selector = selectorOf(object);
         if (!selector.isEmpty()
             && workload.isSelectedBy(selector)
             && (K8sObject.maybeSameNamespace(object.namespace(), own)
@@ -120,7 +120,7 @@ public final class NamespaceMismatch implements LintRule {
         .anyMatch(each -> each.isSelectedBy(selector));
   }
 
-  private static Selector selector(K8sObject object) {
+  private static Selector selectorOf(K8sObject object) {
     return switch (object.kind()) {
       case "Service" -> Selector.ofLabels(object.node().at("spec", "selector"));
       case "NetworkPolicy" -> Selector.of(object.node().at("spec", "podSelector"));

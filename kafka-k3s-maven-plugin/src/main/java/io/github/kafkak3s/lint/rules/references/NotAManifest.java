@@ -23,7 +23,7 @@ public final class NotAManifest implements LintRule {
     for (YamlNode stray : set.otherDocuments()) {
       boolean isListed = set.isReadByKustomize(stray.file());
       boolean isApplied = set.kustomizations().isEmpty() || isListed;
-      if (isApplied && !isHelmChartFile(stray) && !EncryptedDocument.is(stray)) {
+      if (isApplied && !isHelmChartFile(stray) && !EncryptedDocument.isFullyEncrypted(stray)) {
         List<String> absent =
             REQUIRED.stream().filter(field -> stray.textAt(field).isEmpty()).toList();
         String fields = String.join(" and ", absent);

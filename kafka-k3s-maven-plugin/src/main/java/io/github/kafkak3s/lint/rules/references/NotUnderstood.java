@@ -42,7 +42,7 @@ public final class NotUnderstood implements LintRule {
             .putIfAbsent(object.kind(), object);
       }
     }
-    reported.addAll(brokers(bundle, reporter));
+    reported.addAll(reportUncheckedBrokers(bundle, reporter));
     for (Unresolved unknown : bundle.unknowns()) {
       if (reported.add(unknown.place())) {
         report(unknown, reporter);
@@ -53,14 +53,14 @@ public final class NotUnderstood implements LintRule {
         report(unknown, reporter);
       }
     }
-    unseen.forEach((group, kinds) -> resources(group, kinds, reporter));
+    unseen.forEach((group, kinds) -> reportCustomResources(group, kinds, reporter));
     for (YamlNode stray : bundle.set().otherDocuments()) {
       if (NotAManifest.isHelmChartFile(stray)) {
         reporter
             .at(stray.place(), "values of a Helm chart, not a manifest")
             .consequence("the output of the chart is not checked")
             .help("run lint on the output of helm template");
-      } else if (EncryptedDocument.is(stray)) {
+      } else if (EncryptedDocument.isFullyEncrypted(stray)) {
         reporter
             .at(stray.place(), "SOPS has encrypted the whole object, its kind and name included")
             .consequence("lint does not report missing objects, because this could be any of them")
@@ -73,7 +73,8 @@ public final class NotUnderstood implements LintRule {
    * Reports the custom resources of one API group. The finding is a warning if an operator runs
    * Kafka from them.
    */
-  private static void resources(String group, Map<String, K8sObject> kinds, Reporter reporter) {
+  private static void reportCustomResources(
+      String group, Map<String, K8sObject> kinds, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
         .at(
             kinds.values().iterator().next().place(),
@@ -96,7 +97,7 @@ public final class NotUnderstood implements LintRule {
    * because lint cannot check the resulting manifests. Returns the source locations that were
    * reported.
    */
-  private static Set<Place> brokers(ManifestModel bundle, Reporter reporter) {
+  private static Set<Place> reportUncheckedBrokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
       Unresolved change = bundle.set().kustomized().unfollowed().get(workload.object());

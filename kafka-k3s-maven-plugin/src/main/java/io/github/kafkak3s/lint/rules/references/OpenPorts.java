@@ -40,7 +40,7 @@ public final class OpenPorts {
   static boolean mayOpen(ManifestModel bundle, Workload workload, int port) {
     for (Container container : workload.containers()) {
       for (YamlNode each : container.node().itemsAt("ports")) {
-        if (Ports.number(each.textAt("containerPort")) == port) {
+        if (Ports.parsePort(each.textAt("containerPort")) == port) {
           return true;
         }
       }
@@ -97,7 +97,7 @@ public final class OpenPorts {
   }
 
   /** Returns the names and ports of a node's listeners for a message. */
-  public static String displayName(KafkaNode node) {
+  public static String describeListenerPorts(KafkaNode node) {
     return node.listeners().stream()
         .map(each -> each.name() + " " + each.bind().port())
         .collect(Collectors.joining(", "));

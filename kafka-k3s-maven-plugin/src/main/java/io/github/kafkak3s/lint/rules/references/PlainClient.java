@@ -33,11 +33,15 @@ final class PlainClient {
         || !client.node().itemsAt("command").isEmpty()) {
       return false;
     }
-    return client.env().stream().map(Container.EnvEntry::name).noneMatch(PlainClient::secures)
-        && client.words("args").stream().map(YamlScalar::text).noneMatch(PlainClient::secures);
+    return client.env().stream()
+            .map(Container.EnvEntry::name)
+            .noneMatch(PlainClient::mentionsSecuritySetting)
+        && client.commandWords("args").stream()
+            .map(YamlScalar::text)
+            .noneMatch(PlainClient::mentionsSecuritySetting);
   }
 
-  private static boolean secures(String text) {
+  private static boolean mentionsSecuritySetting(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     return SECURING.stream().anyMatch(lower::contains);
   }

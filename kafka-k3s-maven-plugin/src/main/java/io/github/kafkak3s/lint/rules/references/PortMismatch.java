@@ -40,22 +40,22 @@ public final class PortMismatch implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Service service : bundle.services()) {
       if (!service.isHeadless()) {
-        service(bundle, service, reporter);
+        checkServicePorts(bundle, service, reporter);
       }
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        probes(workload, container, reporter);
+        checkProbePorts(workload, container, reporter);
       }
       if (bundle.nodesOf(workload).isEmpty()) {
         K8sObject object = workload.object();
-        for (BrokerAddress address : BrokerAddress.anyOf(workload)) {
+        for (BrokerAddress address : BrokerAddress.findAllHostPorts(workload)) {
           if (reportIfServiceLacksPort(object, object.namespace(), address, reporter)) {
             break;
           }
         }
         List<BrokerAddress> servers = BrokerAddress.of(bundle, workload);
-        bootstrapServers(
+        checkBootstrapServers(
             bundle,
             object,
             object.namespace(),
@@ -65,7 +65,7 @@ public final class PortMismatch implements LintRule {
       }
     }
     for (K8sObject scaler : bundle.set().ofKind("ScaledObject")) {
-      bootstrapServers(
+      checkBootstrapServers(
           bundle,
           scaler,
           BrokerNames.KEDA_NAMESPACE,
@@ -77,12 +77,12 @@ public final class PortMismatch implements LintRule {
       // Skip a NetworkPolicy with an empty selector, because it also applies to pods outside these
       // manifests, whose ports are unknown.
       if (!policy.selector().isEmpty()) {
-        policy(bundle, policy, reporter);
+        checkPolicyPorts(bundle, policy, reporter);
       }
     }
   }
 
-  private static void service(ManifestModel bundle, Service service, Reporter reporter) {
+  private static void checkServicePorts(ManifestModel bundle, Service service, Reporter reporter) {
     List<Workload> workloads =
         bundle.workloads().stream().filter(service::selects).toList();
     for (Service.Port port : service.ports()) {
@@ -99,7 +99,8 @@ public final class PortMismatch implements LintRule {
         if (MONITORING
             .matcher(service.name() + " " + port.node().textAt("name"))
             .find()) {
-          report.latent(); // A wrong monitoring port does not affect Kafka clients, so mark the finding as latent.
+          report.markLatent(); // A wrong monitoring port does not affect Kafka clients, so mark the
+          // finding as latent.
         }
       }
     }
@@ -138,14 +139,14 @@ public final class PortMismatch implements LintRule {
    * Checks that a client's bootstrap servers point to client listeners with a matching security
    * protocol.
    */
-  private static void bootstrapServers(
+  private static void checkBootstrapServers(
       ManifestModel bundle,
       K8sObject client,
       String namespace,
       List<BrokerAddress> addresses,
       boolean isPlain,
       Reporter reporter) {
-    for (List<BrokerAddress> list : BrokerAddress.lists(addresses)) {
+    for (List<BrokerAddress> list : BrokerAddress.groupBySourceLocation(addresses)) {
       List<NodeListener> listeners = new ArrayList<>();
       List<KafkaNode> closed = new ArrayList<>();
       boolean isKnown = true;
@@ -154,8 +155,8 @@ public final class PortMismatch implements LintRule {
           return;
         }
         ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
-        closedAt(bundle, host, address.port()).ifPresent(closed::add);
-        List<NodeListener> own = address.listeners(bundle, host);
+        findNodeWithClosedPort(bundle, host, address.port()).ifPresent(closed::add);
+        List<NodeListener> own = address.findTargetListeners(bundle, host);
         isKnown &= !own.isEmpty() && address.use() != BrokerAddress.Use.WAIT;
         listeners.addAll(own);
       }
@@ -166,7 +167,8 @@ public final class PortMismatch implements LintRule {
         report = reporter
             .at(
                 first.place(),
-                connects + ", but Kafka listens on " + OpenPorts.displayName(closed.get(0)))
+                connects + ", but Kafka listens on "
+                    + OpenPorts.describeListenerPorts(closed.get(0)))
             .consequence("it cannot connect to Kafka")
             .help(CLIENT_PORT);
       } else if (isKnown && listeners.stream().allMatch(NodeListener::isController)) {
@@ -198,7 +200,8 @@ public final class PortMismatch implements LintRule {
    * Returns a Kafka node behind a host name if the name resolves directly to pods and none of them
    * opens the port.
    */
-  private static Optional<KafkaNode> closedAt(ManifestModel bundle, ResolvedHost host, int port) {
+  private static Optional<KafkaNode> findNodeWithClosedPort(
+      ManifestModel bundle, ResolvedHost host, int port) {
     Optional<KafkaNode> closed = Optional.empty();
     if (host.pod().isPresent() || host.service().filter(Service::isHeadless).isPresent()) {
       for (Workload workload : bundle.workloads()) {
@@ -226,7 +229,7 @@ public final class PortMismatch implements LintRule {
       K8sObject client, String namespace, BrokerAddress address, Reporter reporter) {
     ManifestModel bundle = reporter.bundle();
     ResolvedHost host = bundle.dns().resolve(address.host(), namespace);
-    Optional<Service> service = host.isServed(address.port())
+    Optional<Service> service = host.mayExposePort(address.port())
             || bundle.firstNodes().stream().noneMatch(node -> host.refersTo(node.workload()))
         ? Optional.empty()
         : host.service();
@@ -250,12 +253,12 @@ public final class PortMismatch implements LintRule {
     return service.isPresent();
   }
 
-  private static void probes(Workload workload, Container container, Reporter reporter) {
+  private static void checkProbePorts(Workload workload, Container container, Reporter reporter) {
     for (Probe probe : Probe.all(container)) {
       for (String handler : HANDLERS) {
         if (probe.node().at(handler, "port") instanceof YamlScalar port
-            && Ports.number(port.text()) == 0
-            && isName(port.text())
+            && Ports.parsePort(port.text()) == 0
+            && isPortName(port.text())
             && Ports.resolve(container, port.text()).isEmpty()) {
           report(
                   port.place(),
@@ -271,7 +274,8 @@ public final class PortMismatch implements LintRule {
     }
   }
 
-  private static void policy(ManifestModel bundle, NetworkPolicy policy, Reporter reporter) {
+  private static void checkPolicyPorts(
+      ManifestModel bundle, NetworkPolicy policy, Reporter reporter) {
     List<Workload> workloads =
         bundle.workloads().stream().filter(policy::covers).toList();
     for (YamlNode rule : policy.object().node().itemsAt("spec", "ingress")) {
@@ -295,9 +299,9 @@ public final class PortMismatch implements LintRule {
   /** Returns whether none of the pods opens a port. */
   private static boolean isClosed(ManifestModel bundle, List<Workload> workloads, String target) {
     for (Workload workload : workloads) {
-      boolean mayOpen = Ports.number(target) == 0
-          ? !isName(target) || Ports.resolve(workload, target).isPresent()
-          : OpenPorts.mayOpen(bundle, workload, Ports.number(target));
+      boolean mayOpen = Ports.parsePort(target) == 0
+          ? !isPortName(target) || Ports.resolve(workload, target).isPresent()
+          : OpenPorts.mayOpen(bundle, workload, Ports.parsePort(target));
       if (mayOpen) {
         return false;
       }
@@ -309,7 +313,7 @@ public final class PortMismatch implements LintRule {
    * Returns whether a string looks like a port name rather than a number. KK1004 reports invalid
    * names.
    */
-  private static boolean isName(String text) {
+  private static boolean isPortName(String text) {
     return text.chars().anyMatch(c -> c >= 'a' && c <= 'z');
   }
 

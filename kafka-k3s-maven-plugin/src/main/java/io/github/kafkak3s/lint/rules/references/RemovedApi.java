@@ -21,34 +21,38 @@ public final class RemovedApi implements LintRule {
     int served = target.orElse(ApiVersions.OLDEST_MINOR);
     for (K8sObject object : bundle.set().objects()) {
       String version = object.node().textAt("apiVersion");
-      Optional<ApiVersions.Removed> removed = ApiVersions.removed(version, object.kind(), served);
+      Optional<ApiVersions.Removed> removed =
+          ApiVersions.findRemoval(version, object.kind(), served);
       if (removed.isPresent()) {
         reporter
             .at(
                 object.keyPlaceOf("apiVersion"),
                 "%s was removed in Kubernetes 1.%s; the target is %s"
-                    .formatted(version, removed.get().minor(), shown(target)))
+                    .formatted(version, removed.get().minor(), formatTargetVersion(target)))
             .consequence(
                 "the API server rejects the object (no matches for kind), and the sync fails")
             .affectsKafka()
             .help("use " + removed.get().successor());
-      } else if (ApiVersions.removed(version, object.kind(), Integer.MAX_VALUE).isEmpty()) {
-        otherVersion(object, version, reporter);
+      } else if (ApiVersions.findRemoval(version, object.kind(), Integer.MAX_VALUE)
+          .isEmpty()) {
+        checkKindIsServed(object, version, reporter);
       }
       if (target.isPresent()) {
-        ignored(object, target.get(), reporter);
+        checkUnsupportedFields(object, target.get(), reporter);
       }
     }
   }
 
-  private static void otherVersion(K8sObject object, String version, Reporter reporter) {
+  private static void checkKindIsServed(K8sObject object, String version, Reporter reporter) {
     Optional<ApiKinds.Served> served = ApiKinds.suggest(object.group(), object.kind());
     if (served.isPresent()) {
       boolean isKind = served.get().kind().equals(object.kind());
       reporter
           .at(
               object.placeOf(isKind ? "apiVersion" : "kind"),
-              "%s has no kind %s".formatted(Texts.shown(version), Texts.shown(object.kind())))
+              "%s has no kind %s"
+                  .formatted(
+                      Texts.shortenForDisplay(version), Texts.shortenForDisplay(object.kind())))
           .consequence(
               "the API server rejects the object (no matches for kind), and the sync fails")
           .affectsKafka()
@@ -59,8 +63,8 @@ public final class RemovedApi implements LintRule {
     }
   }
 
-  private static void ignored(K8sObject object, int minor, Reporter reporter) {
-    for (ApiVersions.Added field : ApiVersions.ignored(object.kind(), minor)) {
+  private static void checkUnsupportedFields(K8sObject object, int minor, Reporter reporter) {
+    for (ApiVersions.Added field : ApiVersions.ignoredFields(object.kind(), minor)) {
       String[] path = field.field().split("\\.");
       if (object.node().at(path) != null) {
         reporter
@@ -75,7 +79,7 @@ public final class RemovedApi implements LintRule {
     }
   }
 
-  private static String shown(Optional<Integer> target) {
+  private static String formatTargetVersion(Optional<Integer> target) {
     return target.map(minor -> "1." + minor).orElse("1." + ApiVersions.OLDEST_MINOR + " or later");
   }
 }

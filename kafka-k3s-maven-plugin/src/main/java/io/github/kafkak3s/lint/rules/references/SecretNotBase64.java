@@ -15,8 +15,8 @@ public final class SecretNotBase64 implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject secret : bundle.set().ofKind("Secret")) {
-      for (YamlMap.Entry entry : checked(secret)) {
-        fault(entry)
+      for (YamlMap.Entry entry : entriesToCheck(secret)) {
+        findBase64Error(entry)
             .ifPresent(fault -> reporter
                 .at(
                     entry.keyPlace(),
@@ -33,14 +33,16 @@ public final class SecretNotBase64 implements LintRule {
 
   /** Returns the first entry that makes the API server reject a Secret. */
   static Optional<YamlMap.Entry> firstInvalidEntry(K8sObject secret) {
-    return checked(secret).stream().filter(entry -> fault(entry).isPresent()).findFirst();
+    return entriesToCheck(secret).stream()
+        .filter(entry -> findBase64Error(entry).isPresent())
+        .findFirst();
   }
 
   /**
    * Returns the data entries of a Secret that must be valid base64. Returns no entries if SOPS or
    * the Argo CD Vault plugin rewrites the Secret before it is applied.
    */
-  private static Collection<YamlMap.Entry> checked(K8sObject secret) {
+  private static Collection<YamlMap.Entry> entriesToCheck(K8sObject secret) {
     boolean isApplied = secret.group().isEmpty()
         && secret.node().at("sops") == null
         && secret.annotations().keySet().stream()
@@ -48,7 +50,7 @@ public final class SecretNotBase64 implements LintRule {
     return isApplied ? secret.node().entriesAt("data") : List.of();
   }
 
-  private static Optional<String> fault(YamlMap.Entry entry) {
-    return Base64Text.fault(entry.value().textAt());
+  private static Optional<String> findBase64Error(YamlMap.Entry entry) {
+    return Base64Text.validationError(entry.value().textAt());
   }
 }

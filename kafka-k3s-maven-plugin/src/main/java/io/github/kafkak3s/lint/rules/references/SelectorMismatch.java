@@ -63,7 +63,10 @@ public final class SelectorMismatch implements LintRule {
           .at(
               workload.object().keyPlaceOf("spec", "selector"),
               "the selector %s of %s does not match its own pods, which have the labels %s"
-                  .formatted(shown(selector), workload.displayName(), shown(workload.podLabels())))
+                  .formatted(
+                      formatLabels(selector),
+                      workload.displayName(),
+                      formatLabels(workload.podLabels())))
           .consequence(
               "the API server rejects the object (`selector` does not match template `labels`)")
           .help("add every label of the selector to the pod template")
@@ -85,13 +88,13 @@ public final class SelectorMismatch implements LintRule {
           .at(
               object.keyPlaceOf("spec", object.is("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
-                  .formatted(object.displayName(), shown(selector)))
+                  .formatted(object.displayName(), formatLabels(selector)))
           .consequence(UNSELECTED.get(object.kind()))
-          .help("select by labels of the pods: " + shown(workload.podLabels()))
+          .help("select by labels of the pods: " + formatLabels(workload.podLabels()))
           .related(workload.template().place(), "the pods of " + workload.displayName());
       if (!object.is("Service")) {
-        report.latent();
-      } else if (bundle.isOneNode() || !Service.of(object).isHeadless()) {
+        report.markLatent();
+      } else if (bundle.hasOnlySingleNodeClusters() || !Service.of(object).isHeadless()) {
         report.impact(
             Service.of(object).isExternal() ? Impact.NO_EXTERNAL_ACCESS : Impact.CANNOT_SERVE);
       }
@@ -108,7 +111,7 @@ public final class SelectorMismatch implements LintRule {
         .filter(each -> K8sObject.maybeSameNamespace(each.object().namespace(), object.namespace()))
         .toList();
     List<Workload> near = inReach.stream()
-        .filter(each -> isNamed(each, object, selector) || isLabelled(each, selector))
+        .filter(each -> hasRelatedName(each, object, selector) || hasSimilarLabel(each, selector))
         .toList();
     // Workloads of one Helm release share labels, so use the port and the name to choose between
     // them.
@@ -117,30 +120,33 @@ public final class SelectorMismatch implements LintRule {
         : inReach.stream()
             .filter(each -> opensPortOf(bundle, object, each))
             .findFirst()
-            .or(() ->
-                near.stream().filter(each -> isNamed(each, object, selector)).findFirst())
+            .or(() -> near.stream()
+                .filter(each -> hasRelatedName(each, object, selector))
+                .findFirst())
             .or(() -> near.stream().findFirst());
   }
 
-  private static boolean isNamed(Workload workload, K8sObject object, Selector selector) {
+  private static boolean hasRelatedName(Workload workload, K8sObject object, Selector selector) {
     String name = workload.object().name();
     return object.name().equals(name)
         || object.name().startsWith(name + "-") && !selector.labels().containsValue(object.name())
         || workload.object().node().textAt("spec", "serviceName").equals(object.name());
   }
 
-  private static boolean isLabelled(Workload workload, Selector selector) {
+  private static boolean hasSimilarLabel(Workload workload, Selector selector) {
     return selector.labels().entrySet().stream()
-        .anyMatch(label -> isNear(label, workload.podLabels()));
+        .anyMatch(label -> isNearMatchForLabel(label, workload.podLabels()));
   }
 
   /** Returns whether a Service targets a port that the workload's Kafka nodes listen on. */
   private static boolean opensPortOf(ManifestModel bundle, K8sObject object, Workload workload) {
     return object.is("Service")
-        && bundle.nodesOf(workload).stream().anyMatch(node -> leadsTo(Service.of(object), node));
+        && bundle.nodesOf(workload).stream()
+            .anyMatch(node -> targetsClientListener(Service.of(object), node));
   }
 
-  private static boolean isNear(Map.Entry<String, String> label, Map<String, String> given) {
+  private static boolean isNearMatchForLabel(
+      Map.Entry<String, String> label, Map<String, String> given) {
     String value = given.get(label.getKey());
     return value != null && NearestName.isTypo(label.getValue(), value)
         || given.containsValue(label.getValue())
@@ -163,9 +169,9 @@ public final class SelectorMismatch implements LintRule {
         continue;
       }
       if (node.isBroker()) {
-        broker = broker == null && leadsTo(service, node) ? node : broker;
+        broker = broker == null && targetsClientListener(service, node) ? node : broker;
       } else if (node.isController() && !node.listeners().isEmpty()) {
-        other = other == null && !leadsTo(service, node) ? node : other;
+        other = other == null && !targetsClientListener(service, node) ? node : other;
       }
     }
     if (broker != null && other != null) {
@@ -184,17 +190,17 @@ public final class SelectorMismatch implements LintRule {
     }
   }
 
-  private static boolean leadsTo(Service service, KafkaNode node) {
+  private static boolean targetsClientListener(Service service, KafkaNode node) {
     return service.ports().stream()
         .flatMap(port -> node.listenerAt(port).stream())
         .anyMatch(listener -> !listener.isController());
   }
 
-  private static String shown(Selector selector) {
-    return selector.labels().isEmpty() ? "by expressions" : shown(selector.labels());
+  private static String formatLabels(Selector selector) {
+    return selector.labels().isEmpty() ? "by expressions" : formatLabels(selector.labels());
   }
 
-  private static String shown(Map<String, String> labels) {
+  private static String formatLabels(Map<String, String> labels) {
     return labels.isEmpty()
         ? "with nothing"
         : labels.entrySet().stream()

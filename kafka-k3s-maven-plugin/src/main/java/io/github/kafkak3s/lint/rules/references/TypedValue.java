@@ -28,30 +28,33 @@ record TypedValue(String name, YamlNode node, Type type, Place place) {
    * values.
    */
   static List<TypedValue> of(K8sObject object) {
-    Optional<Type> type = ApiFields.known().kind(object.node().textAt("apiVersion"), object.kind());
+    Optional<Type> type =
+        ApiFields.instance().kind(object.node().textAt("apiVersion"), object.kind());
     List<TypedValue> values = new ArrayList<>();
     if (type.isPresent()) {
-      add(new TypedValue("", object.node(), type.get(), object.place()), values);
+      addRecursively(new TypedValue("", object.node(), type.get(), object.place()), values);
     } else if (object.node().at(METADATA) instanceof YamlMap metadata) {
-      Type any = ApiFields.known().kind("v1", "ConfigMap").orElseThrow();
+      Type any = ApiFields.instance().kind("v1", "ConfigMap").orElseThrow();
       Place place = object.keyPlaceOf(METADATA);
-      add(new TypedValue(METADATA, metadata, any.field(METADATA), place), values);
+      addRecursively(new TypedValue(METADATA, metadata, any.field(METADATA), place), values);
     }
     return values;
   }
 
-  private static void add(TypedValue value, List<TypedValue> values) {
+  private static void addRecursively(TypedValue value, List<TypedValue> values) {
     values.add(value);
     Type type = value.type;
     for (YamlMap.Entry entry : value.node.entriesAt()) {
       Type field = type.field(entry.name());
       if (field != null) {
-        add(new TypedValue(entry.name(), entry.value(), field, entry.keyPlace()), values);
+        addRecursively(
+            new TypedValue(entry.name(), entry.value(), field, entry.keyPlace()), values);
       }
     }
     if (type.shape() == Shape.LIST) {
       for (YamlNode item : value.node.itemsAt()) {
-        add(new TypedValue(value.name, item, type.item().orElseThrow(), item.place()), values);
+        addRecursively(
+            new TypedValue(value.name, item, type.item().orElseThrow(), item.place()), values);
       }
     }
   }

@@ -37,12 +37,13 @@ public final class UnknownManifestField implements LintRule {
   }
 
   private static void report(YamlMap.Entry entry, Type type, K8sObject object, Reporter reporter) {
-    String hint = NearestName.hint(entry.name(), type.fields().keySet());
+    String hint = NearestName.didYouMeanHint(entry.name(), type.fields().keySet());
     reporter
         .at(
             entry.keyPlace(),
             "unknown field %s in %s"
-                .formatted(Texts.shown(TypedValue.path(entry.value())), object.displayName()))
+                .formatted(
+                    Texts.shortenForDisplay(TypedValue.path(entry.value())), object.displayName()))
         .affectsKafka()
         .consequence(
             "kubectl and server-side apply reject the object (unknown field); clients without"

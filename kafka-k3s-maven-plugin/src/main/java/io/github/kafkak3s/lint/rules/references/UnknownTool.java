@@ -36,13 +36,13 @@ record UnknownTool(String name, String nameInImage, Place place) {
    */
   static Optional<UnknownTool> of(Container container) {
     List<YamlScalar> main =
-        container.words("command").isEmpty() ? List.of() : container.commandLine();
+        container.commandWords("command").isEmpty() ? List.of() : container.commandLine();
     List<List<YamlScalar>> calls = new ArrayList<>(List.of(main));
     for (Probe probe : Probe.all(container)) {
       calls.add(probe.command());
     }
     for (String hook : List.of("postStart", "preStop")) {
-      calls.add(container.words("lifecycle", hook, "exec", "command"));
+      calls.add(container.commandWords("lifecycle", hook, "exec", "command"));
     }
     return calls.stream().flatMap(words -> of(container, words).stream()).findFirst();
   }
@@ -52,26 +52,27 @@ record UnknownTool(String name, String nameInImage, Place place) {
     if (script.isPresent()) {
       return of(container, script.get().text(), script.get().run().commands());
     }
-    return ContainerScript.program(words)
-        .filter(program -> isKnown(container))
-        .flatMap(program -> of(container.image().kafka(), program.text(), program.place()));
+    return ContainerScript.findProgram(words)
+        .filter(program -> hasKnownImageAndPath(container))
+        .flatMap(
+            program -> of(container.image().kafkaImageFamily(), program.text(), program.place()));
   }
 
   /** Returns the first call to an unknown tool in a script. */
   static Optional<UnknownTool> of(Container container, String script, List<Command> commands) {
-    if (!isKnown(container) || PATH_OR_FALLBACK.matcher(script).find()) {
+    if (!hasKnownImageAndPath(container) || PATH_OR_FALLBACK.matcher(script).find()) {
       return Optional.empty();
     }
-    KafkaImage image = container.image().kafka();
+    KafkaImage image = container.image().kafkaImageFamily();
     return commands.stream()
         .filter(Command::certain)
-        .flatMap(command -> command.words().get(0).text().known().stream()
+        .flatMap(command -> command.words().get(0).text().valueIfKnown().stream()
             .flatMap(name -> of(image, name, command.place()).stream()))
         .findFirst();
   }
 
-  private static boolean isKnown(Container container) {
-    return container.image().kafka().isKnown()
+  private static boolean hasKnownImageAndPath(Container container) {
+    return container.image().kafkaImageFamily().isKnown()
         && container.env().stream().noneMatch(entry -> entry.name().equals("PATH"))
         && container.node().itemsAt("envFrom").isEmpty();
   }
@@ -91,7 +92,7 @@ record UnknownTool(String name, String nameInImage, Place place) {
     if (tool.isEmpty()) {
       return Optional.empty();
     }
-    String path = image.tool(tool.get().name());
+    String path = image.toolPath(tool.get().name());
     String known = image.hasToolsOnPath() ? path.substring(image.toolDirectory().length()) : path;
     return name.equals(path) || name.equals(known)
         ? Optional.empty()

@@ -25,7 +25,7 @@ public final class UnusedObject implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    bundle.workloads().forEach(workload -> volumes(workload, reporter));
+    bundle.workloads().forEach(workload -> checkUnusedVolumes(workload, reporter));
     if (bundle.kafkaWorkloads().isEmpty() || !reporter.hasAll("Pod")) {
       return;
     }
@@ -40,7 +40,7 @@ public final class UnusedObject implements LintRule {
         .toList();
     Set<String> named = new HashSet<>();
     if (!unused.isEmpty()) {
-      bundle.set().objects().forEach(object -> collect(object.node(), named));
+      bundle.set().objects().forEach(object -> collectNameTokens(object.node(), named));
     }
     for (K8sObject configMap : unused) {
       if (!named.contains(configMap.name())) {
@@ -55,8 +55,8 @@ public final class UnusedObject implements LintRule {
   }
 
   /** Reports unused volumes, unless a mount has a misspelled volume name, which KK1002 reports. */
-  private static void volumes(Workload workload, Reporter reporter) {
-    if (!Mounts.undeclared(workload).isEmpty()) {
+  private static void checkUnusedVolumes(Workload workload, Reporter reporter) {
+    if (!Mounts.findUndeclaredMounts(workload).isEmpty()) {
       return;
     }
     Set<String> mounted = new HashSet<>();
@@ -94,13 +94,13 @@ public final class UnusedObject implements LintRule {
    * Collects the tokens of all strings outside {@code metadata}, since any of them may name an
    * object.
    */
-  private static void collect(YamlNode node, Set<String> words) {
+  private static void collectNameTokens(YamlNode node, Set<String> words) {
     if (node instanceof YamlMap map) {
       map.entries().stream()
           .filter(entry -> !entry.name().equals("metadata"))
-          .forEach(entry -> collect(entry.value(), words));
+          .forEach(entry -> collectNameTokens(entry.value(), words));
     } else if (node instanceof YamlList list) {
-      list.items().forEach(item -> collect(item, words));
+      list.items().forEach(item -> collectNameTokens(item, words));
     } else {
       Collections.addAll(words, SEPARATOR.split(((YamlScalar) node).text()));
     }

@@ -19,15 +19,15 @@ public final class WrongManifestType implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    bundle.set().kustomizations().forEach(each -> kustomization(each, reporter));
+    bundle.set().kustomizations().forEach(each -> checkKustomization(each, reporter));
     for (K8sObject object : bundle.set().objects()) {
       List<TypedValue> values = TypedValue.of(object);
       for (TypedValue value : values) {
-        Optional<String> fault =
-            ManifestValues.fault(value.name(), value.node(), value.type().shape());
+        Optional<String> fault = ManifestValues.findTypeError(
+            value.name(), value.node(), value.type().shape());
         if (fault.isPresent()) {
           report(value.node(), fault.get(), object, reporter)
-              .help(help(value.node(), value.type().shape()));
+              .help(helpText(value.node(), value.type().shape()));
         }
       }
       FieldValidator.SyntaxFaults faults =
@@ -40,15 +40,15 @@ public final class WrongManifestType implements LintRule {
    * Checks that the image tags, labels and annotations in a kustomization are strings, as Kustomize
    * requires.
    */
-  private static void kustomization(K8sObject object, Reporter reporter) {
+  private static void checkKustomization(K8sObject object, Reporter reporter) {
     List<YamlScalar> texts = new ArrayList<>(object.node().scalarsAt("images"));
     texts.addAll(object.node().scalarsAt("commonLabels"));
     texts.addAll(object.node().scalarsAt("commonAnnotations"));
     object.node().itemsAt("labels").forEach(each -> texts.addAll(each.scalarsAt("pairs")));
     for (YamlScalar text : texts) {
-      ManifestValues.fault("", text, ApiFields.Shape.TEXT)
+      ManifestValues.findTypeError("", text, ApiFields.Shape.TEXT)
           .ifPresent(fault -> report(text, fault, object, reporter)
-              .help(help(text, ApiFields.Shape.TEXT))
+              .help(helpText(text, ApiFields.Shape.TEXT))
               .impact(Impact.NOT_APPLIED)
               .consequence("Kustomize rejects the whole kustomization"));
     }
@@ -57,13 +57,17 @@ public final class WrongManifestType implements LintRule {
   private static Reporter.FindingBuilder report(
       YamlNode node, String fault, K8sObject object, Reporter reporter) {
     String shown = node instanceof YamlScalar scalar
-        ? Texts.shown(scalar.text()) + ": it is "
+        ? Texts.shortenForDisplay(scalar.text()) + ": it is "
         : node.kind() + ", ";
     return reporter
         .at(
             node.place(),
             "%s of %s is invalid: %s%s"
-                .formatted(Texts.shown(TypedValue.path(node)), object.displayName(), shown, fault))
+                .formatted(
+                    Texts.shortenForDisplay(TypedValue.path(node)),
+                    object.displayName(),
+                    shown,
+                    fault))
         .consequence("the API server rejects the object")
         .affectsKafka();
   }
@@ -72,10 +76,10 @@ public final class WrongManifestType implements LintRule {
    * Returns help text for a value of the wrong type. For a scalar in a string field, the text
    * suggests quotes, because such a scalar is invalid only if YAML parses it as another type.
    */
-  private static String help(YamlNode node, ApiFields.Shape shape) {
+  private static String helpText(YamlNode node, ApiFields.Shape shape) {
     boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;
     return needsString && node instanceof YamlScalar scalar
-        ? "quote it: \"%s\"".formatted(Texts.shown(scalar.text()))
+        ? "quote it: \"%s\"".formatted(Texts.shortenForDisplay(scalar.text()))
         : CORRECT;
   }
 }

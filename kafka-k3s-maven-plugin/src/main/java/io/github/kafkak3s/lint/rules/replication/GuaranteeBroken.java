@@ -38,12 +38,13 @@ public final class GuaranteeBroken implements LintRule {
     Failure failure = guarantee.failures() == 0
         ? Failure.POD
         : guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE;
-    Optional<MinimalFailure> smallest = proof.smallest(guarantee.promise(), failure);
+    Optional<MinimalFailure> smallest = proof.smallestFailure(guarantee.promise(), failure);
     if (smallest.isEmpty()) {
       reporter
           .at(
               guarantee.place(),
-              field(guarantee) + " cannot be proved: " + unknown(guarantee, proof))
+              fieldPathOf(guarantee) + " cannot be proved: "
+                  + describeWhyUnprovable(guarantee, proof))
           .severity(WARNING)
           .consequence("the guarantee may or may not hold")
           .help(
@@ -54,27 +55,29 @@ public final class GuaranteeBroken implements LintRule {
                       : "set a zone for every pool, or declare the nodes with their zones under "
                           + "target.nodes"
                   : "write it in kafka.yaml, or remove the guarantee");
-    } else if (smallest.get().tolerated() < guarantee.failures()) {
+    } else if (smallest.get().toleratedFailures() < guarantee.failures()) {
       reporter
           .at(
               guarantee.place(),
-              "%s is %s, but ".formatted(field(guarantee), guarantee.failures())
-                  + proof.sentence(guarantee.promise(), failure))
-          .consequence(consequence(guarantee.promise(), smallest.get().cause()))
-          .help(help(guarantee, smallest.get().cause(), proof));
+              "%s is %s, but ".formatted(fieldPathOf(guarantee), guarantee.failures())
+                  + proof.describeFailure(guarantee.promise(), failure))
+          .consequence(describeConsequence(guarantee.promise(), smallest.get().cause()))
+          .help(helpText(guarantee, smallest.get().cause(), proof));
     }
   }
 
-  private static String field(Guarantee guarantee) {
+  private static String fieldPathOf(Guarantee guarantee) {
     return "guarantees.%s.%sFailures"
-        .formatted(guarantee.promise().word(), guarantee.domain().word());
+        .formatted(guarantee.promise().displayName(), guarantee.domain().displayName());
   }
 
-  private static String unknown(Guarantee guarantee, Proof proof) {
-    return proof.gap().isEmpty() ? "pods may share a " + guarantee.domain().word() : proof.gap();
+  private static String describeWhyUnprovable(Guarantee guarantee, Proof proof) {
+    return proof.gap().isEmpty()
+        ? "pods may share a " + guarantee.domain().displayName()
+        : proof.gap();
   }
 
-  private static String consequence(Promise promise, Cause cause) {
+  private static String describeConsequence(Promise promise, Cause cause) {
     if (cause.isQuorum()) {
       return promise == Promise.DURABILITY
           ? "voters with empty disks elect a leader with an empty log: all records are lost"
@@ -89,9 +92,9 @@ public final class GuaranteeBroken implements LintRule {
                 cause.replicas() == 1 ? "one replica" : cause.replicas() + " replicas");
   }
 
-  private static String help(Guarantee guarantee, Cause cause, Proof proof) {
+  private static String helpText(Guarantee guarantee, Cause cause, Proof proof) {
     int failures = guarantee.failures();
-    String domain = guarantee.domain().word();
+    String domain = guarantee.domain().displayName();
     if (cause.isQuorum() && guarantee.promise() == Promise.DURABILITY) {
       return "set bootstrap: false once the cluster has formed";
     }

@@ -17,10 +17,10 @@ public final class InternalTopicMinIsr implements ClusterRule {
     // are enough brokers.
     int brokers = cluster.brokerIds().isPresent() ? cluster.brokers().size() : Integer.MAX_VALUE;
     for (KafkaNode broker : cluster.brokers()) {
-      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofDefault(broker.declared());
+      Optional<ReplicaCounts> ofDefault = ReplicaCounts.ofTopicDefaults(broker.declared());
       boolean hasSlack =
           ofDefault.isPresent() && ofDefault.get().minInSync() < ofDefault.get().replicas();
-      for (ReplicaCounts counts : ReplicaCounts.ofInternal(broker.declared())) {
+      for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(broker.declared())) {
         boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
         boolean isChecked =
             counts.isWritten() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
@@ -52,7 +52,8 @@ public final class InternalTopicMinIsr implements ClusterRule {
             isOffsets || isShort ? counts.factor().keyPlace() : counts.place(),
             "%s, but %s"
                 .formatted(
-                    ReplicaCounts.shown(counts.factor()), ReplicaCounts.shown(counts.minIsr())))
+                    ReplicaCounts.describeSetting(counts.factor()),
+                    ReplicaCounts.describeSetting(counts.minIsr())))
         .about(counts.factor().name())
         .consequence(
             counts.replicas() == 1

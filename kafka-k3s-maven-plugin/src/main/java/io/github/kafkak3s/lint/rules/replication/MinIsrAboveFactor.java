@@ -18,7 +18,7 @@ public final class MinIsrAboveFactor implements ClusterRule {
     for (KafkaNode broker : cluster.brokers()) {
       // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
       // because KK3503 reports that case.
-      Optional<ReplicaCounts> counts = ReplicaCounts.ofDefault(broker.declared());
+      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declared());
       if (counts.isPresent() && (counts.get().factor().isWritten() || isOne)) {
         check(counts.get(), broker, cluster.brokers().size(), reporter);
       }
@@ -37,7 +37,8 @@ public final class MinIsrAboveFactor implements ClusterRule {
             counts.minIsr().keyPlace(),
             "%s, but %s"
                 .formatted(
-                    ReplicaCounts.shown(counts.minIsr()), ReplicaCounts.shown(counts.factor())))
+                    ReplicaCounts.describeSetting(counts.minIsr()),
+                    ReplicaCounts.describeSetting(counts.factor())))
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
         .related(counts.factor().keyPlace(), "the replication factor")
@@ -49,6 +50,8 @@ public final class MinIsrAboveFactor implements ClusterRule {
         .help(
             brokers > counts.minInSync()
                 ? "set default.replication.factor=" + (counts.minInSync() + 1)
-                : brokers > 1 ? ReplicaCounts.advice(brokers) : "set min.insync.replicas=1");
+                : brokers > 1
+                    ? ReplicaCounts.replicationHelpText(brokers)
+                    : "set min.insync.replicas=1");
   }
 }

@@ -21,7 +21,7 @@ public final class MinIsrFrozen implements LintRule {
       cluster.nodes().stream()
           .filter(node -> node.release().has(Threshold.ELIGIBLE_LEADERS))
           .filter(node -> !node.format().mayDisableEligibleLeaders())
-          .flatMap(node -> node.declared().explicit(ReplicaCounts.MIN_ISR).stream())
+          .flatMap(node -> node.declared().findExplicit(ReplicaCounts.MIN_ISR).stream())
           .findFirst()
           .ifPresent(fact -> reporter
               .at(

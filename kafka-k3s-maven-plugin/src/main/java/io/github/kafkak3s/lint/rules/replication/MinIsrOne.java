@@ -13,19 +13,19 @@ public final class MinIsrOne implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     for (KafkaNode broker : cluster.brokers()) {
-      ReplicaCounts.ofDefault(broker.declared())
+      ReplicaCounts.ofTopicDefaults(broker.declared())
           .filter(counts -> counts.replicas() > 1 && counts.minInSync() == 1)
           .ifPresent(counts -> reporter
               .at(
                   counts.minIsr().keyPlace(),
                   "%s, with %s replicas per topic"
-                      .formatted(ReplicaCounts.shown(counts.minIsr()), counts.replicas()))
+                      .formatted(ReplicaCounts.describeSetting(counts.minIsr()), counts.replicas()))
               .consequence("while the followers are out of sync, the leader alone acknowledges "
                   + "acks=all: its disk has the only replica of those records")
               .help(
                   counts.replicas() > 2
                       ? "set min.insync.replicas=2"
-                      : ReplicaCounts.advice(cluster.brokers().size())));
+                      : ReplicaCounts.replicationHelpText(cluster.brokers().size())));
     }
   }
 }

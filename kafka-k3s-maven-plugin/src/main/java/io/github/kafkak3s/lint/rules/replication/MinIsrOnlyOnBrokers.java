@@ -37,12 +37,13 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
 
   private static void check(
       String option, Options controller, List<KafkaNode> brokers, Reporter reporter) {
-    Optional<String> applied = value(option, controller);
+    Optional<String> applied = normalizedValue(option, controller);
     Optional<NodeOption> differing = brokers.stream()
         .map(KafkaNode::declared)
-        .filter(options -> applied.isPresent() && value(option, options).isPresent())
-        .filter(options -> !value(option, options).equals(applied))
-        .flatMap(options -> options.explicit(option).stream())
+        .filter(
+            options -> applied.isPresent() && normalizedValue(option, options).isPresent())
+        .filter(options -> !normalizedValue(option, options).equals(applied))
+        .flatMap(options -> options.findExplicit(option).stream())
         .findFirst();
     if (differing.isEmpty()) {
       return;
@@ -56,22 +57,22 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
                     option, applied.orElseThrow(), fact.value().orElse("?").trim()))
         .about(option)
         .related(fact.keyPlace(), "the brokers' value")
-        .consequence(consequence(option))
+        .consequence(describeConsequence(option))
         .help("set " + option + " to the same value on controllers and brokers");
     // Do not mark a differing replication factor as latent: topics may already get a single
     // replica, as in KK3503.
     if (!option.equals(ReplicaCounts.DEFAULT_FACTOR) && !option.equals(TIERED)) {
-      report.latent();
+      report.markLatent();
     }
   }
 
-  private static Optional<String> value(String option, Options options) {
+  private static Optional<String> normalizedValue(String option, Options options) {
     return option.equals(TIERED)
         ? options.flag(option).map(String::valueOf)
         : options.number(option).map(String::valueOf);
   }
 
-  private static String consequence(String option) {
+  private static String describeConsequence(String option) {
     return switch (option) {
       case ReplicaCounts.MIN_ISR ->
         "the active controller's value applies to all topics: acks=all is acknowledged "

@@ -20,7 +20,7 @@ public final class NoWriteSlack implements LintRule {
     bundle.topicCalls().forEach(call -> check(call, bundle, reporter));
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode broker : cluster.brokers()) {
-        ReplicaCounts.ofDefault(broker.declared())
+        ReplicaCounts.ofTopicDefaults(broker.declared())
             .ifPresent(counts -> check(counts, broker, cluster, reporter));
       }
     }
@@ -31,7 +31,7 @@ public final class NoWriteSlack implements LintRule {
    * defaults.
    */
   private static void check(TopicCall call, ManifestModel bundle, Reporter reporter) {
-    Optional<ReplicaCounts> inherited = inherited(call, bundle);
+    Optional<ReplicaCounts> inherited = findInheritedDefaults(call, bundle);
     long replicas = call.factor()
         .orElse(
             call.minIsr().flatMap(own -> inherited.map(ReplicaCounts::replicas)).orElse(0L));
@@ -63,14 +63,15 @@ public final class NoWriteSlack implements LintRule {
    * Returns the broker defaults that a new topic inherits, or empty if the target brokers are
    * unknown or their defaults differ.
    */
-  private static Optional<ReplicaCounts> inherited(TopicCall call, ManifestModel bundle) {
+  private static Optional<ReplicaCounts> findInheritedDefaults(
+      TopicCall call, ManifestModel bundle) {
     if (bundle.clusters().size() != 1
         || call.targetsOtherCluster(bundle.clusters().get(0), bundle)) {
       return Optional.empty();
     }
     Optional<ReplicaCounts> all = Optional.empty();
     for (KafkaNode broker : bundle.clusters().get(0).brokers()) {
-      Optional<ReplicaCounts> counts = ReplicaCounts.ofDefault(broker.declared());
+      Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declared());
       boolean isSame = counts.isPresent()
           && (all.isEmpty()
               || all.get().minInSync() == counts.get().minInSync()
@@ -95,7 +96,8 @@ public final class NoWriteSlack implements LintRule {
             counts.place(),
             "%s, equal to the replication factor: %s"
                 .formatted(
-                    ReplicaCounts.shown(counts.minIsr()), ReplicaCounts.shown(counts.factor())))
+                    ReplicaCounts.describeSetting(counts.minIsr()),
+                    ReplicaCounts.describeSetting(counts.factor())))
         .about(ReplicaCounts.MIN_ISR)
         .severity(isUnused ? Severity.WARNING : Severity.ERROR)
         .related(counts.factor().keyPlace(), "the replication factor")

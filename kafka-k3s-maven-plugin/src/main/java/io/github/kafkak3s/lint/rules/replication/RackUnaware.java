@@ -19,7 +19,7 @@ public final class RackUnaware implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
     List<KafkaNode> with = cluster.brokers().stream()
-        .filter(broker -> broker.declared().explicit(RACK).isPresent())
+        .filter(broker -> broker.declared().findExplicit(RACK).isPresent())
         .toList();
     Optional<KafkaNode> without = cluster.brokers().stream()
         .filter(broker -> broker.declared().lacks(RACK))

@@ -18,7 +18,7 @@ public final class RacksFewerThanFactor implements ClusterRule {
         .toList();
     if (!racks.isEmpty() && racks.stream().noneMatch(String::isBlank)) {
       Options first = cluster.brokers().get(0).declared();
-      ReplicaCounts.ofDefault(first)
+      ReplicaCounts.ofTopicDefaults(first)
           .filter(counts -> racks.size() < counts.replicas())
           .ifPresent(counts -> report(reporter, first, racks.size(), counts));
     }

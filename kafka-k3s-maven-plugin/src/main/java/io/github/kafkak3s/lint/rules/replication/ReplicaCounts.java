@@ -20,12 +20,12 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   static final String MIN_ISR = "min.insync.replicas";
 
   /** Returns the defaults for new topics, or empty if either value is unknown. */
-  public static Optional<ReplicaCounts> ofDefault(Options options) {
+  public static Optional<ReplicaCounts> ofTopicDefaults(Options options) {
     return of("topics", options, DEFAULT_FACTOR, MIN_ISR);
   }
 
   /** Returns the settings of each internal Kafka topic whose values are known. */
-  public static List<ReplicaCounts> ofInternal(Options options) {
+  public static List<ReplicaCounts> ofInternalTopics(Options options) {
     return Stream.of(
             of("the offsets topic", options, "offsets.topic.replication.factor", MIN_ISR),
             of(
@@ -43,7 +43,7 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   }
 
   /** Returns help text for topics with too few replicas in a cluster of several brokers. */
-  static String advice(int brokers) {
+  static String replicationHelpText(int brokers) {
     return (brokers > 2 ? "" : "run a third broker, and ")
         + "set default.replication.factor=3 and min.insync.replicas=2";
   }
@@ -80,7 +80,7 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   }
 
   /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */
-  public static String shown(NodeOption fact) {
+  public static String describeSetting(NodeOption fact) {
     return fact.name()
         + (fact.isWritten() ? " is " : " (by default) is ")
         + fact.value().orElse("?").trim();

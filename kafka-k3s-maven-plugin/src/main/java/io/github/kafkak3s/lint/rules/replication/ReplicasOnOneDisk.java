@@ -20,7 +20,7 @@ public final class ReplicasOnOneDisk implements LintRule {
     for (KafkaCluster cluster : bundle.clusters()) {
       cluster.brokers().stream()
           .findFirst()
-          .flatMap(broker -> ReplicaCounts.ofDefault(broker.declared()))
+          .flatMap(broker -> ReplicaCounts.ofTopicDefaults(broker.declared()))
           .filter(counts -> counts.replicas() > 1)
           .filter(counts -> Math.min(counts.minInSync(), counts.replicas()) > nodes)
           .ifPresent(counts -> reporter
@@ -28,9 +28,9 @@ public final class ReplicasOnOneDisk implements LintRule {
                   cluster.brokers().get(0).workload().replicasPlace(),
                   "%s, but the Kubernetes cluster has only %s"
                       .formatted(
-                          ReplicaCounts.shown(counts.minIsr()),
+                          ReplicaCounts.describeSetting(counts.minIsr()),
                           nodes == 1 ? "one node" : nodes + " nodes"))
-              .latent()
+              .markLatent()
               .related(counts.minIsr().keyPlace(), "min.insync.replicas")
               .consequence(
                   "several replicas of an acknowledged record are on one node: if its disk "

@@ -41,13 +41,14 @@ public final class SingleReplica implements ClusterRule {
         reporter
             .at(
                 option.keyPlace(),
-                "%s in a cluster of %s brokers".formatted(ReplicaCounts.shown(option), brokers))
+                "%s in a cluster of %s brokers"
+                    .formatted(ReplicaCounts.describeSetting(option), brokers))
             .about(factor)
             .severity(isUnused ? Severity.WARNING : Severity.ERROR)
             .consequence(
                 (isUnused ? "if a client creates a topic without a replication factor, " : "")
                     + "a partition is offline while its broker restarts (13 s measured), and lost if the broker's disk is lost")
-            .help(help(single, options, brokers));
+            .help(helpText(single, options, brokers));
       }
     }
   }
@@ -56,7 +57,7 @@ public final class SingleReplica implements ClusterRule {
    * Returns help text that names every affected property, because the console shows only one
    * finding per workload.
    */
-  private static String help(List<String> factors, Options options, int brokers) {
+  private static String helpText(List<String> factors, Options options, int brokers) {
     boolean needsMinimum = factors.contains(ReplicaCounts.DEFAULT_FACTOR)
         && options.number(ReplicaCounts.MIN_ISR).orElse(0L) == 1;
     int replicas = needsMinimum ? 3 : Math.min(brokers, 3);

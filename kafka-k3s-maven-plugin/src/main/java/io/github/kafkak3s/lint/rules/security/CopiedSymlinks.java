@@ -36,7 +36,7 @@ public final class CopiedSymlinks implements TemplateRule {
    * for the volume's root, because copying the whole volume also copies the link targets.
    */
   private static boolean isLink(KafkaNode node, Mount mount, Word source) {
-    String path = source.text().known().orElse("");
+    String path = source.text().valueIfKnown().orElse("");
     String below = path.substring(Math.min(path.length(), mount.path().length()));
     return LINKED.contains(node.workload().volumeSource(mount.volume()))
         && mount.subPath().isEmpty()
@@ -49,7 +49,7 @@ public final class CopiedSymlinks implements TemplateRule {
         .at(
             call.command().place(),
             "\"%s\" copies the symbolic links of a %s volume, not its files"
-                .formatted(Texts.shown(call.command().text()), source))
+                .formatted(Texts.shortenForDisplay(call.command().text()), source))
         .consequence("the command succeeds, but Kafka exits with NoSuchFileException")
         .help("use cp -rL, or mount the volume where Kafka reads the files")
         .related(mount.place(), "the mount of the volume");

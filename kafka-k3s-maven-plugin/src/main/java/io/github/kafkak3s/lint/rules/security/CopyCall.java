@@ -23,7 +23,7 @@ record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word t
     List<Word> words = call.command().words();
     int first = call.command().name().equals("busybox") ? 1 : 0;
     boolean isCopy = first < words.size()
-        && PROGRAMS.contains(name(words.get(first).text().known().orElse("")));
+        && PROGRAMS.contains(baseName(words.get(first).text().valueIfKnown().orElse("")));
     if (!isCopy) {
       return Optional.empty();
     }
@@ -43,20 +43,20 @@ record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word t
             call, flags, paths.subList(0, paths.size() - 1), paths.get(paths.size() - 1)));
   }
 
-  private static String name(String path) {
+  private static String baseName(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /** Returns whether symbolic links are copied as links. */
   boolean keepsLinks() {
-    return isByCp()
+    return isCpCommand()
         && hasFlag("rRaPd", "--recursive", "--archive", "--no-dereference")
         && !hasFlag("LH", "--dereference");
   }
 
-  private boolean isByCp() {
+  private boolean isCpCommand() {
     return call.command().words().stream()
-        .anyMatch(word -> name(word.text().toString()).equals("cp"));
+        .anyMatch(word -> baseName(word.text().toString()).equals("cp"));
   }
 
   private boolean hasFlag(String letters, String... longs) {

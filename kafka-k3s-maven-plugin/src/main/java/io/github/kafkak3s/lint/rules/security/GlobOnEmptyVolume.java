@@ -44,10 +44,11 @@ public final class GlobOnEmptyVolume implements TemplateRule {
             call.command().place(),
             "\"%s\" fails if %s matches nothing"
                 .formatted(
-                    Texts.shown(call.command().text()), Texts.shown(word.text().toString())))
+                    Texts.shortenForDisplay(call.command().text()),
+                    Texts.shortenForDisplay(word.text().toString())))
         .consequence(
             "with an empty volume, the container exits with 1, and the pod is in CrashLoopBackOff")
-        .help("copy the directory with cp -rL " + Texts.shown(mount.path())
+        .help("copy the directory with cp -rL " + Texts.shortenForDisplay(mount.path())
             + "/. …, or remove the command")
         .related(mount.place(), "the mount of the volume");
   }

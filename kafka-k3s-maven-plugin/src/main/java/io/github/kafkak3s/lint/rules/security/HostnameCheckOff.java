@@ -19,7 +19,9 @@ public final class HostnameCheckOff implements NodeRule {
           .filter(fact -> fact.name().endsWith(OPTION))
           .filter(fact -> fact.value().filter(String::isBlank).isPresent())
           .forEach(fact -> reporter
-              .at(fact.givenAt(), fact.name() + " is empty, which disables host name verification")
+              .at(
+                  fact.definitionPlace(),
+                  fact.name() + " is empty, which disables host name verification")
               .consequence("Kafka accepts any certificate of the same CA for any broker")
               .help("remove the option (the default is https), and add every advertised host "
                   + "to the certificates"));

@@ -29,11 +29,13 @@ public final class KeyInConfigMap implements LintRule {
       for (ConfigKey entry : ConfigKey.of(map).values()) {
         boolean isStore = isStore(entry);
         if (isStore || SecretText.isPrivateKey(entry.text().orElse(""))) {
-          boolean isForTrust = isStore && isForTrust(entry.key());
+          boolean isForTrust = isStore && isTrustStoreName(entry.key());
           String store = isForTrust ? "trust store" : "key store";
           String message = "%s in %s is a %s"
               .formatted(
-                  Texts.shown(entry.key()), map.displayName(), isStore ? store : "private key");
+                  Texts.shortenForDisplay(entry.key()),
+                  map.displayName(),
+                  isStore ? store : "private key");
           report(reporter.at(entry.keyPlace(), message), isForTrust);
         }
       }
@@ -42,7 +44,7 @@ public final class KeyInConfigMap implements LintRule {
       for (NodeOption fact : node.declared().all()) {
         boolean isKeys = fact.name().endsWith("ssl.keystore.location");
         if (fact.isWritten() && (isKeys || fact.name().endsWith("ssl.truststore.location"))) {
-          configMap(node, fact)
+          findSourceConfigMap(node, fact)
 
               // Skip ConfigMaps that the manifests define, because the first loop has already
               // checked their content.
@@ -51,7 +53,7 @@ public final class KeyInConfigMap implements LintRule {
               .ifPresent(name -> report(
                   reporter
                       .at(
-                          fact.givenAt(),
+                          fact.definitionPlace(),
                           "%s is a file in the ConfigMap %s".formatted(fact.name(), name))
                       .about(fact.name()),
                   !isKeys));
@@ -73,7 +75,7 @@ public final class KeyInConfigMap implements LintRule {
   }
 
   /** Returns the name of the ConfigMap that provides the file that a property refers to. */
-  private static Optional<String> configMap(KafkaNode node, NodeOption fact) {
+  private static Optional<String> findSourceConfigMap(KafkaNode node, NodeOption fact) {
     return fact.value()
         .map(String::trim)
         .filter(path -> path.startsWith("/"))
@@ -93,7 +95,7 @@ public final class KeyInConfigMap implements LintRule {
     return isBinary && (written.startsWith("/u3+7") || STORES.stream().anyMatch(key::endsWith));
   }
 
-  private static boolean isForTrust(String key) {
+  private static boolean isTrustStoreName(String key) {
     String name = key.toLowerCase(Locale.ROOT);
     return name.contains("trust") || name.startsWith("ca.") || name.startsWith("ca-");
   }

@@ -33,7 +33,7 @@ public final class Lockout implements LintRule {
 
   private static void check(
       KafkaCluster cluster, KafkaNode node, boolean hasAcls, Reporter reporter) {
-    Optional<NodeOption> authorizer = node.declared().explicit(Authorizer.CLASS);
+    Optional<NodeOption> authorizer = node.declared().findExplicit(Authorizer.CLASS);
     if (authorizer.isPresent()
         && authorizer.get().value().orElse("").trim().equals(STANDARD)
         && deniesByDefault(node)) {
@@ -72,7 +72,7 @@ public final class Lockout implements LintRule {
         principal.map(user -> !users.contains(user)).orElse(users.isEmpty() || isMissingName);
     if (isDenied) {
       String name = principal
-          .map(Texts::shown)
+          .map(Texts::shortenForDisplay)
           .orElse(
               isMissingName
                   ? "the distinguished name of the peers' certificates"
@@ -81,9 +81,9 @@ public final class Lockout implements LintRule {
           .at(
               peer.node()
                   .declared()
-                  .explicit(Authorizer.SUPER_USERS)
+                  .findExplicit(Authorizer.SUPER_USERS)
                   .orElse(authorizer)
-                  .givenAt(),
+                  .definitionPlace(),
               ("super.users of %2$s does not contain %1$s, the principal of brokers or "
                       + "controllers on the listener %3$s (%4$s)")
                   .formatted(

@@ -24,7 +24,7 @@ public final class MisnamedSecretKeys implements LintRule {
               .at(
                   entry.place(),
                   "%s of %s has the name of a PEM file, but no -----BEGIN line"
-                      .formatted(Texts.shown(entry.key()), secret.displayName()))
+                      .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
               .consequence("Kafka exits if it reads a certificate or key from it")
               .help("rename the key after its content, for example to keystore-password");
         }

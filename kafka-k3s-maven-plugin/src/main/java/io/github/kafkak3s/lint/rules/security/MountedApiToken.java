@@ -20,12 +20,12 @@ public final class MountedApiToken implements LintRule {
     for (Workload workload : bundle.kafkaWorkloads()) {
       String written = workload.podSpec().textAt("serviceAccountName");
       String account = written.isEmpty() ? DEFAULT : written;
-      if (isMounted(set, workload, account) && !hasRights(set, workload, account)) {
+      if (isMounted(set, workload, account) && !hasRoleBinding(set, workload, account)) {
         reporter
             .at(
                 workload.podSpecPlace(),
                 "the pods of %s mount the token of the service account %s, but Kafka does not need"
-                        .formatted(workload.displayName(), Texts.shown(account))
+                        .formatted(workload.displayName(), Texts.shortenForDisplay(account))
                     + " it")
             .consequence("an attacker in a broker's container gets credentials for the API server")
             .help("set automountServiceAccountToken: false, and use a separate service account");
@@ -48,7 +48,7 @@ public final class MountedApiToken implements LintRule {
         .orElse(account.equals(DEFAULT));
   }
 
-  private static boolean hasRights(ManifestSet set, Workload workload, String account) {
+  private static boolean hasRoleBinding(ManifestSet set, Workload workload, String account) {
     return set.objects().stream()
         .filter(object -> object.is("RoleBinding") || object.is("ClusterRoleBinding"))
         .flatMap(binding -> binding.node().itemsAt("subjects").stream())

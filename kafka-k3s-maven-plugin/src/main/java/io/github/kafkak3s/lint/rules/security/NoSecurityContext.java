@@ -29,12 +29,12 @@ public final class NoSecurityContext implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     for (Workload workload : bundle.workloads()) {
-      Optional<K8sObject> namespace = enforcing(bundle, workload);
+      Optional<K8sObject> namespace = findEnforcingNamespace(bundle, workload);
       List<KafkaNode> nodes = bundle.nodesOf(workload);
       if (namespace.isPresent()) {
         String level = namespace.get().labels().get(ENFORCE);
         Set<Violation> violations = PodSecurity.violations(
-            workload, level.equals(RESTRICTED), version(bundle, namespace.get()));
+            workload, level.equals(RESTRICTED), enforcedMinorVersion(bundle, namespace.get()));
         if (!violations.isEmpty()) {
           report(
                   reporter,
@@ -63,7 +63,8 @@ public final class NoSecurityContext implements LintRule {
   /**
    * Returns a workload's Namespace if it enforces the baseline or restricted Pod Security level.
    */
-  private static Optional<K8sObject> enforcing(ManifestModel bundle, Workload workload) {
+  private static Optional<K8sObject> findEnforcingNamespace(
+      ManifestModel bundle, Workload workload) {
     for (K8sObject namespace : bundle.set().ofKind("Namespace")) {
       String level = namespace.labels().getOrDefault(ENFORCE, "");
       if (namespace.name().equals(workload.object().namespace())
@@ -74,7 +75,7 @@ public final class NoSecurityContext implements LintRule {
     return Optional.empty();
   }
 
-  private static int version(ManifestModel bundle, K8sObject namespace) {
+  private static int enforcedMinorVersion(ManifestModel bundle, K8sObject namespace) {
     String pinned = namespace.labels().getOrDefault(ENFORCE + "-version", "");
     Optional<Integer> minor = pinned.startsWith("v")
         ? ApiVersions.minor(pinned.substring(1))
@@ -97,7 +98,7 @@ public final class NoSecurityContext implements LintRule {
       }
       faults.add(violation.what());
     }
-    long user = nodes.isEmpty() ? 0 : nodes.get(0).image().user();
+    long user = nodes.isEmpty() ? 0 : nodes.get(0).image().userId();
     String shown = workload.displayName();
     return reporter
         .at(
@@ -108,7 +109,8 @@ public final class NoSecurityContext implements LintRule {
                     containers.isEmpty()
                         ? "the pods of " + shown
                         : (containers.size() == 1 ? "container " : "containers ")
-                            + Texts.shown(String.join(", ", containers)) + " of " + shown,
+                            + Texts.shortenForDisplay(String.join(", ", containers)) + " of "
+                            + shown,
                     String.join(", ", faults)))
         .help(
             containers.isEmpty()

@@ -10,25 +10,25 @@ public final class OpenAuthorizer implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     node.declared()
-        .explicit(Authorizer.EVERYONE)
+        .findExplicit(Authorizer.EVERYONE)
         .filter(fact -> node.declared().flag(Authorizer.EVERYONE).orElse(false))
         .ifPresent(fact -> reporter
             .at(
-                fact.givenAt(),
+                fact.definitionPlace(),
                 Authorizer.EVERYONE + "=true allows every client on resources without an ACL")
             .consequence(
                 "every client can use a new topic until its first ACL, which then denies all "
                     + "other clients")
             .help("remove the option (the default is false), and add ACLs for each principal"));
     node.declared()
-        .explicit(Authorizer.SUPER_USERS)
+        .findExplicit(Authorizer.SUPER_USERS)
         .filter(fact -> new Authorizer(node.declared())
             .superUsers()
             .filter(users -> users.contains(Authorizer.ANONYMOUS))
             .isPresent())
         .ifPresent(fact -> reporter
             .at(
-                fact.givenAt(),
+                fact.definitionPlace(),
                 "super.users contains User:ANONYMOUS, the principal of every unauthenticated client")
             .consequence("clients of a PLAINTEXT listener bypass every ACL")
             .help("replace it by the principals of brokers and controllers"));

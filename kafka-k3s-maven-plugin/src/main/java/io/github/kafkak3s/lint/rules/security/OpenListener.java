@@ -21,17 +21,18 @@ import java.util.Optional;
 public final class OpenListener implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    List<Route> routes = Route.all(bundle);
+    List<Route> routes = Route.findAll(bundle);
     for (KafkaNode node : bundle.nodes()) {
-      Optional<NodeListener> secured = secured(node);
+      Optional<NodeListener> secured = findSecuredListener(node);
       if (node.isBroker() && secured.isPresent() && !mayNeedAcls(node)) {
         for (NodeListener listener : node.listeners()) {
           if (!listener.isController()
               && listener.isPlaintext()
               && !HostForm.isLoopback(listener.bind().host())) {
-            Optional<ExternalAccess> access = ExternalAccess.openTo(bundle, routes, node).stream()
-                .filter(way -> way.listener().equals(listener))
-                .findFirst();
+            Optional<ExternalAccess> access =
+                ExternalAccess.findUnblockedPathsTo(bundle, routes, node).stream()
+                    .filter(way -> way.listener().equals(listener))
+                    .findFirst();
             check(access, node, listener, secured.get(), reporter);
           }
         }
@@ -40,7 +41,7 @@ public final class OpenListener implements LintRule {
   }
 
   /** Returns the first client listener with TLS or SASL. */
-  private static Optional<NodeListener> secured(KafkaNode node) {
+  private static Optional<NodeListener> findSecuredListener(KafkaNode node) {
     return node.listeners().stream()
         .filter(listener -> !listener.isController() && listener.isSecured())
         .findFirst();
@@ -60,13 +61,13 @@ public final class OpenListener implements LintRule {
       Reporter reporter) {
     // Do not report an inter-broker listener without external access, because a NetworkPolicy
     // should keep clients away from it (see KK5005).
-    boolean isForPeers = node.isBetweenBrokers(open);
+    boolean isForPeers = node.isInterBrokerListener(open);
     if (access.isEmpty() && isForPeers) {
       return;
     }
     Reporter.FindingBuilder report = reporter
         .at(
-            node.declared().withDefaults("listeners").orElseThrow().givenAt(),
+            node.declared().withDefaults("listeners").orElseThrow().definitionPlace(),
             "the listener %s of %s is PLAINTEXT, but the listener %s is %s"
                 .formatted(
                     open.name(),

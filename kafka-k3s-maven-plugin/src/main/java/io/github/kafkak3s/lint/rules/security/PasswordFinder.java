@@ -36,10 +36,10 @@ final class PasswordFinder {
    * @param line the 1-based line number
    * @param text the content of that line
    */
-  record Found(String value, int line, String text) {}
+  record Found(String readValueAt, int line, String text) {}
 
   /** Returns the passwords in a text, in order of appearance. */
-  static List<Found> in(String text) {
+  static List<Found> findPasswords(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     boolean isJaas = lower.contains(JAAS);
     List<Found> found = new ArrayList<>();
@@ -52,7 +52,7 @@ final class PasswordFinder {
       Matcher option = OPTION.matcher(line);
       while (option.find()) {
         String name = option.group(1).toLowerCase(Locale.ROOT);
-        String value = value(line, option.end());
+        String value = readValueAt(line, option.end());
         if (!value.isEmpty() && (name.endsWith(WORD) || isJaas && name.startsWith(USER))) {
           found.add(new Found(value, number, line));
         }
@@ -68,7 +68,7 @@ final class PasswordFinder {
         .replaceAll(match -> match.group(1) == null ? "$0" : match.group().replaceAll("[^\n]", ""));
   }
 
-  private static String value(String text, int from) {
+  private static String readValueAt(String text, int from) {
     int start = from;
     while (start < text.length() && (text.charAt(start) == ' ' || text.charAt(start) == '\\')) {
       start++;

@@ -29,7 +29,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    */
   static List<PeerListener> of(KafkaNode node) {
     return node.listeners().stream()
-        .filter(listener -> node.declared().complete() && node.isBetweenNodes(listener))
+        .filter(listener -> node.declared().complete() && node.isInterNodeListener(listener))
         .map(listener -> new PeerListener(node, listener))
         .toList();
   }
@@ -40,7 +40,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
    */
   Optional<NodeOption> mechanism() {
     return node.declared()
-        .explicit(
+        .findExplicit(
             listener.isController()
                 ? "sasl.mechanism.controller.protocol"
                 : "sasl.mechanism.inter.broker.protocol")
@@ -75,7 +75,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
         && !listener.isSasl()
         && requestsClientCertificates()
         && node.declared().lacks(rules)
-        && node.declared().lacks(listener.option(rules));
+        && node.declared().lacks(listener.prefixedPropertyName(rules));
   }
 
   /**
@@ -88,9 +88,9 @@ record PeerListener(KafkaNode node, NodeListener listener) {
         .flatMap(NodeOption::value)
         .map(PrincipalRules::new);
     Set<Optional<String>> names = new HashSet<>();
-    for (K8sObject certificate : NodeCertificates.usedAsKeyStore(bundle, node)) {
-      names.add(NodeCertificates.subject(certificate)
-          .flatMap(subject -> rules.flatMap(each -> each.name(subject)))
+    for (K8sObject certificate : NodeCertificates.findKeyStoreCertificates(bundle, node)) {
+      names.add(NodeCertificates.parseSubject(certificate)
+          .flatMap(subject -> rules.flatMap(each -> each.principalNameOf(subject)))
           .filter(name -> name.chars().noneMatch(c -> "\0${<@".indexOf(c) >= 0)));
     }
     return names.size() == 1

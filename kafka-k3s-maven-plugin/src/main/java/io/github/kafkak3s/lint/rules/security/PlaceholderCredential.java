@@ -29,7 +29,7 @@ public final class PlaceholderCredential implements LintRule {
               .at(
                   entry.place(),
                   "%s of %s is a placeholder, not a credential"
-                      .formatted(Texts.shown(entry.key()), secret.displayName()))
+                      .formatted(Texts.shortenForDisplay(entry.key()), secret.displayName()))
               .consequence("the placeholder is deployed, and attackers try such passwords first")
               .help("generate a credential, and keep it out of Git (SealedSecret, ExternalSecret, "
                   + "SOPS)");
@@ -49,9 +49,9 @@ public final class PlaceholderCredential implements LintRule {
   }
 
   private static boolean holdsPlaceholder(SecretText entry) {
-    return Placeholder.is(entry.text())
-        || Placeholder.is(entry.written())
-        || PasswordFinder.in(entry.text()).stream()
-            .anyMatch(found -> Placeholder.is(found.value()));
+    return Placeholder.isPlaceholder(entry.text())
+        || Placeholder.isPlaceholder(entry.written())
+        || PasswordFinder.findPasswords(entry.text()).stream()
+            .anyMatch(found -> Placeholder.isPlaceholder(found.readValueAt()));
   }
 }

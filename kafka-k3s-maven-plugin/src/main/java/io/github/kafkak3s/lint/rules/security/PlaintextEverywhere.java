@@ -38,15 +38,16 @@ public final class PlaintextEverywhere implements ClusterRule {
 
   private static void report(ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
     KafkaNode node = cluster.nodes().get(0);
-    List<Route> routes = Route.all(bundle);
+    List<Route> routes = Route.findAll(bundle);
     Optional<ExternalAccess> access = Optional.empty();
     for (KafkaNode each : cluster.nodes()) {
       if (access.isEmpty()) {
-        access = ExternalAccess.openTo(bundle, routes, each).stream().findFirst();
+        access =
+            ExternalAccess.findUnblockedPathsTo(bundle, routes, each).stream().findFirst();
         node = access.isPresent() ? each : node;
       }
     }
-    Place place = node.declared().withDefaults("listeners").orElseThrow().givenAt();
+    Place place = node.declared().withDefaults("listeners").orElseThrow().definitionPlace();
     if (access.isEmpty() && bundle.context().isGenerated()) {
       // In a generated bundle without external access, disabling authentication is a legitimate
       // choice, so the severity is only INFO.
@@ -65,7 +66,7 @@ public final class PlaintextEverywhere implements ClusterRule {
         .at(
             place,
             "every listener of %s is PLAINTEXT (%s), and no authorizer is set"
-                .formatted(node.podName(), Texts.shown(String.join(", ", names))))
+                .formatted(node.podName(), Texts.shortenForDisplay(String.join(", ", names))))
         .consequence(
             access.isPresent()
                 ? "any client that can connect to the nodes can read, write and delete all topics"

@@ -28,7 +28,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                 .flatMap(NodeOption::value)
                 .filter(text -> text.trim().equals(MECHANISM))
                 .isPresent();
-        Optional<KafkaNode> other = isPlain ? other(peer) : Optional.empty();
+        Optional<KafkaNode> other = isPlain ? findOtherNodeWithListener(peer) : Optional.empty();
         if (other.isPresent() && check(peer, other.get())) {
           return;
         }
@@ -37,7 +37,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   }
 
   /** Returns another node with the same listener. */
-  private Optional<KafkaNode> other(PeerListener peer) {
+  private Optional<KafkaNode> findOtherNodeWithListener(PeerListener peer) {
     List<KafkaNode> nodes =
         peer.listener().isController() ? cluster.controllers() : cluster.brokers();
     String name = peer.listener().name();
@@ -48,17 +48,18 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   }
 
   private boolean check(PeerListener peer, KafkaNode other) {
-    Optional<JaasSource> text = text(peer.node(), peer);
-    Optional<Module> own = text.flatMap(each -> module(each, peer));
-    Optional<Module> others = text(other, peer).flatMap(each -> module(each, peer));
+    Optional<JaasSource> text = findJaasSource(peer.node(), peer);
+    Optional<Module> own = text.flatMap(each -> findPlainLoginModule(each, peer));
+    Optional<Module> others =
+        findJaasSource(other, peer).flatMap(each -> findPlainLoginModule(each, peer));
     String user = own.map(module -> module.options().get("username")).orElse("");
-    if (!isKnown(user) || others.isEmpty()) {
+    if (!isLiteralValue(user) || others.isEmpty()) {
       return false;
     }
     String password = own.get().options().getOrDefault("password", "");
     String expected = others.get().options().get("user_" + user);
-    boolean isWrong =
-        expected == null || isKnown(password) && isKnown(expected) && !password.equals(expected);
+    boolean isWrong = expected == null
+        || isLiteralValue(password) && isLiteralValue(expected) && !password.equals(expected);
     if (isWrong) {
       reporter
           .at(
@@ -68,10 +69,12 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                       peer.node().podName(),
                       peer.listener().name(),
                       other.podName(),
-                      Texts.shown(user),
+                      Texts.shortenForDisplay(user),
                       expected == null
-                          ? "which is unknown there: there is no " + Texts.shown("user_" + user)
-                          : "but its password does not match " + Texts.shown("user_" + user)))
+                          ? "which is unknown there: there is no "
+                              + Texts.shortenForDisplay("user_" + user)
+                          : "but its password does not match "
+                              + Texts.shortenForDisplay("user_" + user)))
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(
               peer.listener().isController()
@@ -83,7 +86,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
     return isWrong;
   }
 
-  private static Optional<JaasSource> text(KafkaNode node, PeerListener peer) {
+  private static Optional<JaasSource> findJaasSource(KafkaNode node, PeerListener peer) {
     boolean hasHandler =
         node.declared().all().stream().anyMatch(fact -> fact.name().endsWith(HANDLER));
     return JaasSource.of(node, peer.listener(), MECHANISM)
@@ -94,7 +97,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
    * Returns the PLAIN login module if there is exactly one. It defines both the node's own
    * credentials and the users that the node accepts.
    */
-  private static Optional<Module> module(JaasSource text, PeerListener peer) {
+  private static Optional<Module> findPlainLoginModule(JaasSource text, PeerListener peer) {
     List<Module> modules = text.modules(peer.listener()).stream()
         .filter(module -> module.type().equals(MODULE))
         .toList();
@@ -102,7 +105,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   }
 
   /** Returns whether a text is a literal value without placeholders. */
-  private static boolean isKnown(String text) {
+  private static boolean isLiteralValue(String text) {
     return !text.isEmpty() && text.chars().noneMatch(c -> "\0$%{<@".indexOf(c) >= 0);
   }
 }

@@ -83,21 +83,22 @@ final class PodSecurity {
     if (!workload.podSpec().textAt("os", "name").equals("windows")) {
       workload.containers().forEach(each -> security.container(each, "containers"));
       workload.initContainers().forEach(each -> security.container(each, "initContainers"));
-      security.pod();
+      security.checkPodFields();
     }
     return new LinkedHashSet<>(security.violations);
   }
 
-  private void pod() {
+  private void checkPodFields() {
     YamlMap spec = workload.podSpec();
     for (String field : List.of("hostNetwork", "hostPID", "hostIPC")) {
       if (spec.textAt(field).equals("true")) {
-        add(spec.at(field), field + " is true");
+        addPodViolation(spec.at(field), field + " is true");
       }
     }
-    YamlNode context = context(spec);
+    YamlNode context = securityContextOf(spec);
     Place place = spec.keyPlaceOf("securityContext");
-    options(context, what -> violations.add(new Violation("", what + " of the pod", place)));
+    checkSharedContextFields(
+        context, what -> violations.add(new Violation("", what + " of the pod", place)));
     if (isRestricted && !hasUserNamespace()) {
       if (context.textAt("runAsUser").equals("0")) {
         violations.add(new Violation("", "runAsUser of the pod is 0", place));
@@ -108,32 +109,33 @@ final class PodSecurity {
     }
     for (YamlNode sysctl : context.itemsAt("sysctls")) {
       if (!SYSCTLS.contains(sysctl.textAt("name"))) {
-        add(sysctl, "the sysctl " + sysctl.textAt("name"));
+        addPodViolation(sysctl, "the sysctl " + sysctl.textAt("name"));
       }
     }
     for (YamlNode volume : workload.volumes()) {
       String source = workload.volumeSource(volume.textAt("name"));
       if (isRestricted ? !VOLUMES.contains(source) : source.equals("hostPath")) {
-        add(volume, "the volume %s is of type %s".formatted(volume.textAt("name"), source));
+        addPodViolation(
+            volume, "the volume %s is of type %s".formatted(volume.textAt("name"), source));
       }
     }
     Map<String, String> annotations =
-        K8sObject.texts(workload.template().at("metadata", "annotations"));
+        K8sObject.toStringMap(workload.template().at("metadata", "annotations"));
     annotations.forEach((name, value) -> {
       boolean isAllowed =
           value.isEmpty() || value.equals("runtime/default") || value.startsWith("localhost/");
       if (name.startsWith(APP_ARMOR) && !isAllowed) {
-        add(workload.template(), "the AppArmor profile " + value);
+        addPodViolation(workload.template(), "the AppArmor profile " + value);
       }
     });
   }
 
-  private void add(YamlNode node, String what) {
+  private void addPodViolation(YamlNode node, String what) {
     violations.add(new Violation("", what, node.place()));
   }
 
   private void container(Container container, String list) {
-    YamlNode context = context(container.node());
+    YamlNode context = securityContextOf(container.node());
     Place place = workload.podPlaceOf(list);
     Consumer<String> own = what -> violations.add(new Violation(container.name(), what, place));
     if (isRestricted && !context.textAt("allowPrivilegeEscalation").equals("false")) {
@@ -142,11 +144,11 @@ final class PodSecurity {
     if (context.textAt("privileged").equals("true")) {
       own.accept("privileged");
     }
-    capabilities(context, own);
+    checkCapabilities(context, own);
     if (isRestricted) {
-      user(context, own);
+      checkUserAndSeccomp(context, own);
     }
-    options(context, own);
+    checkSharedContextFields(context, own);
     String proc = context.textAt("procMount");
     if (!proc.isEmpty() && !proc.equals("Default") && (isRestricted || !hasUserNamespace())) {
       own.accept("procMount is " + proc);
@@ -158,11 +160,11 @@ final class PodSecurity {
       }
     }
     if (version >= PROBES_WITHOUT_HOST) {
-      hosts(container, own);
+      checkProbeAndHookHosts(container, own);
     }
   }
 
-  private void capabilities(YamlNode context, Consumer<String> own) {
+  private void checkCapabilities(YamlNode context, Consumer<String> own) {
     if (isRestricted && !context.textsAt("capabilities", "drop").contains("ALL")) {
       own.accept("capabilities do not drop ALL");
     }
@@ -175,7 +177,7 @@ final class PodSecurity {
   }
 
   /** Checks a container's user and seccomp settings. Container fields override pod fields. */
-  private void user(YamlNode context, Consumer<String> own) {
+  private void checkUserAndSeccomp(YamlNode context, Consumer<String> own) {
     if (!hasUserNamespace()) {
       if (!containerOrPodValue(context, "runAsNonRoot").equals("true")) {
         own.accept("runAsNonRoot is not true");
@@ -190,7 +192,7 @@ final class PodSecurity {
   }
 
   /** Checks the fields that both pods and containers have. */
-  private static void options(YamlNode context, Consumer<String> own) {
+  private static void checkSharedContextFields(YamlNode context, Consumer<String> own) {
     for (String profile : List.of("seccompProfile", "appArmorProfile")) {
       String type = context.textAt(profile, "type");
       if (!type.isEmpty() && !PROFILES.contains(type)) {
@@ -207,7 +209,7 @@ final class PodSecurity {
     }
   }
 
-  private static void hosts(Container container, Consumer<String> own) {
+  private static void checkProbeAndHookHosts(Container container, Consumer<String> own) {
     for (String name :
         List.of("startupProbe", "readinessProbe", "livenessProbe", "postStart", "preStop")) {
       YamlNode handler = name.endsWith("Probe")
@@ -227,11 +229,11 @@ final class PodSecurity {
 
   private String containerOrPodValue(YamlNode own, String... path) {
     String text = own.textAt(path);
-    return text.isEmpty() ? context(workload.podSpec()).textAt(path) : text;
+    return text.isEmpty() ? securityContextOf(workload.podSpec()).textAt(path) : text;
   }
 
   /** Returns the security context of a pod or container, or an empty map if it has none. */
-  private static YamlNode context(YamlMap owner) {
+  private static YamlNode securityContextOf(YamlMap owner) {
     return owner.get("securityContext").orElse(owner.emptyMap());
   }
 }

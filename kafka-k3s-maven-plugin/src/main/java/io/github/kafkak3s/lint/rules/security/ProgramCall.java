@@ -22,7 +22,7 @@ record ProgramCall(Container container, Command command) {
   static List<ProgramCall> of(KafkaNode node) {
     List<ProgramCall> calls = new ArrayList<>();
     for (ContainerRun run : node.runs()) {
-      if (run.scripts().isEmpty() && !run.container().words("command").isEmpty()) {
+      if (run.scripts().isEmpty() && !run.container().commandWords("command").isEmpty()) {
         List<YamlScalar> line = run.container().commandLine();
         List<ShellText> words =
             line.stream().map(word -> ShellText.of(word.text())).toList();
@@ -42,7 +42,7 @@ record ProgramCall(Container container, Command command) {
    * Returns the volume mount that contains an argument, if the argument is a known absolute path.
    */
   Optional<Container.Mount> mountOf(Command.Word word) {
-    String path = word.text().known().orElse("");
+    String path = word.text().valueIfKnown().orElse("");
     return path.startsWith("/") ? container.mountOf(path) : Optional.empty();
   }
 }

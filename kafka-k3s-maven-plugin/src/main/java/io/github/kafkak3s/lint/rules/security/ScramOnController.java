@@ -32,12 +32,12 @@ public final class ScramOnController implements LintRule {
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode node : cluster.nodes()) {
         for (PeerListener peer : PeerListener.of(node)) {
-          Optional<NodeOption> scram = scram(peer);
+          Optional<NodeOption> scram = findScramMechanism(peer);
           if (scram.isPresent() && peer.listener().isController()) {
-            controllers(cluster, peer, scram.get(), reporter);
+            checkControllerListener(cluster, peer, scram.get(), reporter);
           } else if (scram.isPresent()
               && !(isAdded && (isByController || acceptsOtherMechanism(node)))) {
-            brokers(cluster, peer, scram.get(), reporter);
+            checkInterBrokerListener(cluster, peer, scram.get(), reporter);
           }
         }
       }
@@ -61,7 +61,7 @@ public final class ScramOnController implements LintRule {
     return false;
   }
 
-  private static Optional<NodeOption> scram(PeerListener peer) {
+  private static Optional<NodeOption> findScramMechanism(PeerListener peer) {
     return peer.listener().isSasl() && !peer.node().isZooKeeper()
         ? peer.mechanism()
             .filter(fact -> fact.value().get().trim().toUpperCase(Locale.ROOT).startsWith("SCRAM-"))
@@ -72,12 +72,12 @@ public final class ScramOnController implements LintRule {
    * Reports SCRAM on the controller listener if there are several controllers, which must
    * authenticate to each other.
    */
-  private static void controllers(
+  private static void checkControllerListener(
       KafkaCluster cluster, PeerListener peer, NodeOption scram, Reporter reporter) {
     if (cluster.controllers().size() > 1) {
       reporter
           .at(
-              scram.givenAt(),
+              scram.definitionPlace(),
               ("controllers authenticate to each other with %s, whose credentials exist only "
                       + "after the quorum has formed")
                   .formatted(scram.value().get().trim()))
@@ -87,7 +87,7 @@ public final class ScramOnController implements LintRule {
     }
   }
 
-  private static void brokers(
+  private static void checkInterBrokerListener(
       KafkaCluster cluster, PeerListener peer, NodeOption scram, Reporter reporter) {
     Optional<KafkaNode> controller = cluster.controllers().stream()
         .filter(node -> lacksCredentials(node.image(), node.format()))
@@ -95,7 +95,7 @@ public final class ScramOnController implements LintRule {
     if (cluster.brokers().size() > 1 && controller.isPresent()) {
       reporter
           .at(
-              scram.givenAt(),
+              scram.definitionPlace(),
               "brokers authenticate to each other with %s, but the disk of %s is formatted without"
                       .formatted(scram.value().get().trim(), controller.get().podName())
                   + " credentials (no --add-scram)")
@@ -115,12 +115,12 @@ public final class ScramOnController implements LintRule {
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.by()) {
       case IMAGE -> image.mapsAllKafkaVariables();
-      case SCRIPT -> lacksFlag(format.words());
+      case SCRIPT -> lacksAddScramFlag(format.words());
       case NOTHING, UNKNOWN -> false;
     };
   }
 
-  private static boolean lacksFlag(List<ShellText> arguments) {
+  private static boolean lacksAddScramFlag(List<ShellText> arguments) {
     boolean isValue = false;
     for (ShellText argument : arguments) {
       String word = argument.raw();

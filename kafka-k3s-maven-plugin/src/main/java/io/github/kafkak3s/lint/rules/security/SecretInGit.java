@@ -30,7 +30,8 @@ public final class SecretInGit implements LintRule {
               + "the Secret with kubectl");
       key.ifPresent(entry -> report
           .severity(ERROR)
-          .related(entry.place(), Texts.shown(entry.key()) + " contains a private key"));
+          .related(
+              entry.place(), Texts.shortenForDisplay(entry.key()) + " contains a private key"));
     }
   }
 }

@@ -42,7 +42,7 @@ public final class SecretInPlainSight implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     for (K8sObject object : bundle.set().ofKind("ConfigMap")) {
       for (ConfigKey entry : ConfigKey.of(object).values()) {
-        text(
+        checkTextForPasswords(
             reporter,
             object.displayName(),
             entry.key(),
@@ -53,13 +53,13 @@ public final class SecretInPlainSight implements LintRule {
     }
     for (Workload workload : bundle.workloads()) {
       for (Container container : workload.allContainers()) {
-        container(reporter, container);
+        checkContainer(reporter, container);
       }
     }
     for (K8sObject object : bundle.set().objects()) {
       for (YamlMap.Entry entry : object.node().entriesAt("metadata", "annotations")) {
         if (entry.value() instanceof YamlScalar scalar) {
-          text(
+          checkTextForPasswords(
               reporter,
               "an annotation",
               entry.name(),
@@ -71,10 +71,10 @@ public final class SecretInPlainSight implements LintRule {
     }
   }
 
-  private static void container(Reporter reporter, Container container) {
+  private static void checkContainer(Reporter reporter, Container container) {
     for (Container.EnvEntry entry : container.env()) {
       String value = entry.literal().orElse("");
-      text(
+      checkTextForPasswords(
           reporter,
           "the environment",
           entry.name(),
@@ -83,7 +83,8 @@ public final class SecretInPlainSight implements LintRule {
           line -> entry.valuePlace());
     }
     for (YamlScalar word : container.commandLine()) {
-      text(reporter, "the command line", "", word.text(), word.place(), word::placeOfLine);
+      checkTextForPasswords(
+          reporter, "the command line", "", word.text(), word.place(), word::placeOfLine);
     }
   }
 
@@ -91,7 +92,7 @@ public final class SecretInPlainSight implements LintRule {
    * Checks a value for passwords. If its name indicates a password, the whole value is checked;
    * otherwise it is searched for {@code password=…}.
    */
-  private static void text(
+  private static void checkTextForPasswords(
       Reporter reporter,
       String where,
       String name,
@@ -102,26 +103,31 @@ public final class SecretInPlainSight implements LintRule {
     for (String ending : NAMES) {
       if (lower.endsWith(ending)) {
         if (isPassword(text)) {
-          report(reporter, place, Texts.shown(name), where, KAFKA.matcher(name).find())
-              .severity(isForTrust(lower) ? WARNING : ERROR);
+          report(
+                  reporter,
+                  place,
+                  Texts.shortenForDisplay(name),
+                  where,
+                  KAFKA.matcher(name).find())
+              .severity(refersToTrustStore(lower) ? WARNING : ERROR);
         }
         return;
       }
     }
-    List<PasswordFinder.Found> passwords = PasswordFinder.in(text);
+    List<PasswordFinder.Found> passwords = PasswordFinder.findPasswords(text);
     if (passwords.isEmpty()) {
       return;
     }
     boolean isKafka = KAFKA.matcher(name).find() || KAFKA.matcher(text).find();
     for (PasswordFinder.Found found : passwords) {
-      if (isPassword(found.value())) {
+      if (isPassword(found.readValueAt())) {
         report(
                 reporter,
                 lines.apply(found.line()),
-                name.isEmpty() ? "a password" : "a password in " + Texts.shown(name),
+                name.isEmpty() ? "a password" : "a password in " + Texts.shortenForDisplay(name),
                 where,
                 isKafka)
-            .severity(isForTrust(found.text().toLowerCase(Locale.ROOT)) ? WARNING : ERROR);
+            .severity(refersToTrustStore(found.text().toLowerCase(Locale.ROOT)) ? WARNING : ERROR);
       }
     }
   }
@@ -130,7 +136,7 @@ public final class SecretInPlainSight implements LintRule {
    * Returns whether a name refers to a trust store. Trust stores hold public certificates, so their
    * passwords are often not secret.
    */
-  private static boolean isForTrust(String name) {
+  private static boolean refersToTrustStore(String name) {
     return name.contains("truststore") && !name.contains("keystore");
   }
 

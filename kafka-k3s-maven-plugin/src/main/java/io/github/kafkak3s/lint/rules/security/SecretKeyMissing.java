@@ -47,7 +47,7 @@ public final class SecretKeyMissing implements LintRule {
       for (NodeOption fact : node.declared().all()) {
         for (String path :
             fact.isWritten() ? NamedFiles.of(node.declared(), fact) : List.<String>of()) {
-          keyAtPath(node, path, fact.name(), fact.givenAt())
+          keyAtPath(node, path, fact.name(), fact.definitionPlace())
               .flatMap(needed -> check(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
                   .about(fact.name())
@@ -92,9 +92,9 @@ public final class SecretKeyMissing implements LintRule {
                 .formatted(
                     needed.by(),
                     workload.displayName(),
-                    Texts.shown(needed.key()),
+                    Texts.shortenForDisplay(needed.key()),
                     found.get(0).object().displayName()))
-        .help(near.map(key -> "use the key " + Texts.shown(key))
+        .help(near.map(key -> "use the key " + Texts.shortenForDisplay(key))
             .orElse("add the key to the Secret, or correct its name"))
         .related(found.get(0).object().place(), "has " + String.join(", ", keys)));
   }

@@ -44,7 +44,9 @@ public final class SecretOnDisk implements TemplateRule {
         .at(
             workload.podPlaceOf(field),
             "container %s copies a Secret to the emptyDir %s, which is on the node's disk"
-                .formatted(Texts.shown(call.container().name()), Texts.shown(target.volume())))
+                .formatted(
+                    Texts.shortenForDisplay(call.container().name()),
+                    Texts.shortenForDisplay(target.volume())))
         .consequence(
             "the keys stay on the disk until the pod is deleted, and a renewed Secret has no "
                 + "effect on the copy")

@@ -29,7 +29,7 @@ record SecretText(String key, Place place, String written, String text) {
             entry.keyPlace(),
             entry.scalar().text(),
             entry.text().orElse(secret.withVaultPaths(entry.scalar().text()))))
-        .filter(entry -> !entry.text().isBlank() && !isReplaced(entry.text()))
+        .filter(entry -> !entry.text().isBlank() && !isTemplatedOrUnreadable(entry.text()))
         .toList();
   }
 
@@ -37,7 +37,7 @@ record SecretText(String key, Place place, String written, String text) {
    * Returns whether a value is a template, has an {@code envsubst} variable or is otherwise
    * unreadable.
    */
-  private static boolean isReplaced(String text) {
+  private static boolean isTemplatedOrUnreadable(String text) {
     return text.contains("{{") || text.contains("${") || !WrittenText.isReadable(text);
   }
 

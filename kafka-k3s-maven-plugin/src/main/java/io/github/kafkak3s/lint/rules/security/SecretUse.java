@@ -48,11 +48,11 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
   }
 
   private boolean isNamedBy(K8sObject object) {
-    return texts(object.node(), "metadata").anyMatch(secret.name()::equals);
+    return stringsExceptField(object.node(), "metadata").anyMatch(secret.name()::equals);
   }
 
   /** Returns all strings in a YAML map, skipping the given field. */
-  private static Stream<String> texts(YamlMap map, String except) {
+  private static Stream<String> stringsExceptField(YamlMap map, String except) {
     return map.entries().stream()
         .filter(entry -> !entry.name().equals(except))
         .flatMap(entry -> entry.value().scalarsAt().stream())
@@ -69,15 +69,16 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
     }
     List<KafkaNode> nodes = bundle.nodesOf(workload);
     return workload.allContainers().stream()
-        .anyMatch(container -> reads(workload, container, nodes));
+        .anyMatch(container -> containerReadsSecret(workload, container, nodes));
   }
 
-  private boolean reads(Workload workload, Container container, List<KafkaNode> nodes) {
+  private boolean containerReadsSecret(
+      Workload workload, Container container, List<KafkaNode> nodes) {
     for (Container.Mount mount : container.mounts()) {
-      if (SecretVolumes.names(workload, mount.volume()).contains(secret.name())) {
+      if (SecretVolumes.secretNamesIn(workload, mount.volume()).contains(secret.name())) {
         boolean isRead = nodes.isEmpty()
             || (workload.initContainers().contains(container)
-                ? nodes.stream().anyMatch(node -> readsCopy(node, container))
+                ? nodes.stream().anyMatch(node -> readsSecretViaInitContainer(node, container))
                 : nodes.stream()
                     .anyMatch(node ->
                         !node.container().equals(container) || readsFiles(node, mount.path())));
@@ -92,7 +93,7 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
   /**
    * Returns whether an init container reads the Secret, or copies it to a volume that Kafka reads.
    */
-  private boolean readsCopy(KafkaNode node, Container init) {
+  private boolean readsSecretViaInitContainer(KafkaNode node, Container init) {
     List<ProgramCall> calls = ProgramCall.of(node).stream()
         .filter(call -> call.container().equals(init))
         .toList();
@@ -102,10 +103,10 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
     return !onlyMoves
         || calls.stream()
             .flatMap(call -> CopyCall.of(call).flatMap(CopyCall::targetMount).stream())
-            .anyMatch(target -> readsBelow(node, target.volume()));
+            .anyMatch(target -> readsSecretFromVolume(node, target.volume()));
   }
 
-  private boolean readsBelow(KafkaNode node, String volume) {
+  private boolean readsSecretFromVolume(KafkaNode node, String volume) {
     return node.container().mounts().stream()
         .anyMatch(mount -> mount.volume().equals(volume) && readsFiles(node, mount.path()));
   }
@@ -117,21 +118,23 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
   }
 
   private boolean readsFiles(KafkaNode node, String path) {
-    if (!isPlain(node)
+    if (!hasOnlyPlaintextListeners(node)
         || !node.declared().complete()
         || isNamedBy(node.declared(), path)
         || isNamedBy(node.effective(), path)) {
       return true;
     }
     for (ConfigFile file : node.files()) {
-      if (file.source() != secret && isNamedIn(file.text().text().shown(""), path)) {
+      if (file.source() != secret
+          && isNamedIn(file.text().text().renderWithPlaceholder(""), path)) {
         return true;
       }
     }
-    return texts(node.container().node(), "volumeMounts").anyMatch(text -> isNamedIn(text, path));
+    return stringsExceptField(node.container().node(), "volumeMounts")
+        .anyMatch(text -> isNamedIn(text, path));
   }
 
-  private static boolean isPlain(KafkaNode node) {
+  private static boolean hasOnlyPlaintextListeners(KafkaNode node) {
     return !node.listeners().isEmpty()
         && node.listeners().stream().allMatch(NodeListener::isPlaintext);
   }

@@ -12,11 +12,11 @@ public final class SecretVolumes {
 
   /** Returns whether a volume contains files of a Secret. */
   static boolean isSecret(Workload workload, String volume) {
-    return !names(workload, volume).isEmpty();
+    return !secretNamesIn(workload, volume).isEmpty();
   }
 
   /** Returns the names of the Secrets in a volume. */
-  public static Set<String> names(Workload workload, String volume) {
+  public static Set<String> secretNamesIn(Workload workload, String volume) {
     return Reference.ofVolumes(workload.volume(volume).stream().toList()).stream()
         .filter(reference -> reference.kind().equals("Secret"))
         .map(Reference::name)

@@ -16,7 +16,7 @@ public final class WrongAuthorizer implements NodeRule {
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> fact = node.declared().explicit(Authorizer.CLASS);
+    Optional<NodeOption> fact = node.declared().findExplicit(Authorizer.CLASS);
     if (!node.isZooKeeper()
         && fact.isPresent()
         && OLD.contains(fact.get().value().orElse("").trim())) {
@@ -28,12 +28,13 @@ public final class WrongAuthorizer implements NodeRule {
     boolean isGone = node.release().has(Threshold.KRAFT_ONLY);
     reporter
         .at(
-            fact.givenAt(),
+            fact.definitionPlace(),
             "authorizer.class.name is %s, which needs ZooKeeper, but %s runs in KRaft mode"
                 .formatted(fact.value().orElseThrow().trim(), node.podName()))
         .consequence(
             isGone
-                ? "Kafka " + node.release().line() + " exits at startup: ClassNotFoundException"
+                ? "Kafka " + node.release().minorVersion()
+                    + " exits at startup: ClassNotFoundException"
                 : "Kafka exits at startup without zookeeper.connect")
         .help("set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
   }

@@ -35,7 +35,7 @@ public final class EphemeralData implements ClusterRule {
       for (LogDirectory directory : broker.logDirectories()) {
         // Skip the metadata directory of a dedicated broker: the broker can restore its metadata
         // log, and KK6010 reports that directory.
-        boolean holdsData = cluster.isSingle() || !LogDirOutsideVolume.isMetadata(directory);
+        boolean holdsData = cluster.isSingleNode() || !LogDirOutsideVolume.isMetadata(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
           report(reporter, cluster, broker, directory);
         }
@@ -88,7 +88,7 @@ public final class EphemeralData implements ClusterRule {
                 ? "an eviction, a drain or a changed pod template deletes all records of this "
                     + "broker"
                 : "every restart of the container deletes all records of this broker")
-        .causedBy(ForeignImageVariable.causeFor(broker, "log.dirs"))
+        .causedBy(ForeignImageVariable.findCausingRuleId(broker, "log.dirs"))
         .about(directory.path());
   }
 
@@ -107,7 +107,7 @@ public final class EphemeralData implements ClusterRule {
       return reporter
           .at(directory.volumePlace(), "%s, %s, is on %s".formatted(what, directory.path(), volume))
           .help((node.workload().object().is("Deployment") ? "use a StatefulSet, and " : "")
-              + help(node, directory));
+              + helpText(node, directory));
     }
     String name = claim.get().displayName();
     String path = claim.get().mount().path();
@@ -119,11 +119,11 @@ public final class EphemeralData implements ClusterRule {
         .help((claim.get().mount().readOnly() ? "remove readOnly from the mount, and " : "")
             + (directory.path().startsWith(BITNAMI_DATA + "/")
                 ? "mount %s at %s".formatted(name, BITNAMI_DATA)
-                : "set %s to a subdirectory of %s".formatted(option(directory), path)))
+                : "set %s to a subdirectory of %s".formatted(propertyNameOf(directory), path)))
         .related(claim.get().mount().place(), "the mount");
   }
 
-  private static String help(KafkaNode node, LogDirectory directory) {
+  private static String helpText(KafkaNode node, LogDirectory directory) {
     if (directory.kind() == Kind.EMPTY_DIR) {
       return "replace the emptyDir by " + recommendedClaim(node);
     }
@@ -131,7 +131,7 @@ public final class EphemeralData implements ClusterRule {
       return "mount %s at %s".formatted(recommendedClaim(node), BITNAMI_DATA)
           + (directory.path().startsWith(BITNAMI_DATA + "/")
               ? ""
-              : ", and set %s to %s/data".formatted(option(directory), BITNAMI_DATA));
+              : ", and set %s to %s/data".formatted(propertyNameOf(directory), BITNAMI_DATA));
     }
     // Do not suggest log.dirs: setting any property in a variable discards all of the image's
     // defaults.
@@ -142,11 +142,11 @@ public final class EphemeralData implements ClusterRule {
     }
     return directory.path().startsWith("/")
         ? "mount %s at %s, and set %s to %s/logs"
-            .formatted(recommendedClaim(node), DATA, option(directory), DATA)
+            .formatted(recommendedClaim(node), DATA, propertyNameOf(directory), DATA)
         : "mount %s where the image has log.dirs".formatted(recommendedClaim(node));
   }
 
-  private static String option(LogDirectory directory) {
+  private static String propertyNameOf(LogDirectory directory) {
     return LogDirOutsideVolume.isMetadata(directory) ? directory.option().name() : "log.dirs";
   }
 
@@ -166,7 +166,7 @@ public final class EphemeralData implements ClusterRule {
    * volume.
    */
   private static boolean mayBeTemporary(KafkaCluster cluster, KafkaNode broker) {
-    return cluster.isSingle()
+    return cluster.isSingleNode()
         && PersistentMount.of(broker).isEmpty()
         && broker.workload().claimTemplates().isEmpty();
   }

@@ -51,9 +51,9 @@ record GcLog(String directory, long mebibytes) {
         String rest = option.substring(file + FILE.length());
         String path = rest.split(":", 2)[0];
         int slash = path.lastIndexOf('/');
-        String files = value(rest, "filecount=");
-        long count = files.isEmpty() ? 5 : Digits.number(files, 4);
-        long size = size(rest);
+        String files = extractOptionValue(rest, "filecount=");
+        long count = files.isEmpty() ? 5 : Digits.parseOrMinusOne(files, 4);
+        long size = parseFileSizeMebibytes(rest);
         return slash <= 0 || count < 0 || size < 0
             ? Optional.empty()
             : Optional.of(new GcLog(path.substring(0, slash), (count + 1) * size));
@@ -63,8 +63,8 @@ record GcLog(String directory, long mebibytes) {
   }
 
   /** Returns the size of one file in MiB; the JVM's default is 20. */
-  private static long size(String text) {
-    String value = value(text, "filesize=");
+  private static long parseFileSizeMebibytes(String text) {
+    String value = extractOptionValue(text, "filesize=");
     if (value.isEmpty()) {
       return 20;
     }
@@ -75,7 +75,7 @@ record GcLog(String directory, long mebibytes) {
         .orElse(-1L);
   }
 
-  private static String value(String text, String name) {
+  private static String extractOptionValue(String text, String name) {
     int at = text.indexOf(name);
     return at < 0 ? "" : text.substring(at + name.length()).split("[,: ]", 2)[0];
   }

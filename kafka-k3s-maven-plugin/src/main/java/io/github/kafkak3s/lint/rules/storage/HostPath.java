@@ -47,7 +47,7 @@ public final class HostPath implements LintRule {
 
   private static void report(
       Reporter reporter, KafkaNode node, SharedDirectory directory, boolean isShared, int nodes) {
-    Place place = directory.place(node).orElse(node.workload().podSpecPlace());
+    Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
     Reporter.FindingBuilder report = reporter
         .at(
             place,
@@ -69,7 +69,7 @@ public final class HostPath implements LintRule {
     if (isShared && nodes == 1) {
       report.severity(ERROR);
     } else if (isShared) {
-      report.latent();
+      report.markLatent();
     }
   }
 }

@@ -10,7 +10,8 @@ public final class ImmutableClaim implements WorkloadRule {
   @Override
   public void check(Workload workload, Reporter reporter) {
     if (reporter.bundle().context().isGenerated()) {
-      return; // Skip generated bundles, because KK9501 reports actual changes to their volumeClaimTemplates.
+      return; // Skip generated bundles, because KK9501 reports actual changes to their
+      // volumeClaimTemplates.
     }
     K8sObject object = workload.object();
     if (!workload.claimTemplates().isEmpty()) {

@@ -33,7 +33,7 @@ public final class ImplicitClaimRetention implements WorkloadRule {
                 object.keyPlaceOf("spec", FIELD, when),
                 object.displayName() + " deletes its PersistentVolumeClaims: " + when
                     + " is Delete")
-            .latent()
+            .markLatent()
             .consequence("all records are deleted with the StatefulSet or the removed pods")
             .help("set " + when + ": Retain");
       }

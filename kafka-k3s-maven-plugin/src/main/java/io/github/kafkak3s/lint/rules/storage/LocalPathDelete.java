@@ -43,11 +43,11 @@ public final class LocalPathDelete implements LintRule {
               && storageClass.deletesVolumes()) {
             Reporter.FindingBuilder report = reporter
                 .at(
-                    place(broker, directory),
+                    storageClassLocation(broker, directory),
                     "storage class %s%s deletes the volume with its claim, and %s"
                         .formatted(
                             storageClass.name(),
-                            written(directory) == null ? " (by default)" : "",
+                            findStorageClassNameField(directory) == null ? " (by default)" : "",
                             why))
                 .consequence(
                     "deleting the claim or its namespace deletes all replicas of the records, "
@@ -70,8 +70,8 @@ public final class LocalPathDelete implements LintRule {
    * Returns the source location of {@code storageClassName}, or of the PVC if that field is not
    * set.
    */
-  private static Place place(KafkaNode broker, LogDirectory directory) {
-    YamlNode written = written(directory);
+  private static Place storageClassLocation(KafkaNode broker, LogDirectory directory) {
+    YamlNode written = findStorageClassNameField(directory);
     return written != null
         ? written.place()
         : directory.kind() == Kind.CLAIM_TEMPLATE
@@ -79,7 +79,7 @@ public final class LocalPathDelete implements LintRule {
             : directory.volume().orElseThrow().keyPlaceOf("spec");
   }
 
-  private static YamlNode written(LogDirectory directory) {
+  private static YamlNode findStorageClassNameField(LogDirectory directory) {
     return directory.volume().orElseThrow().at("spec", "storageClassName");
   }
 }

@@ -57,7 +57,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
           && !removesLostAndFound(node)) {
         // A non-CSI PersistentVolume in the manifests is usually a manually created directory
         // rather than a block device with lost+found.
-        boolean isDisk = isDisk(storageClass)
+        boolean isDisk = isBlockStorage(storageClass)
             && directory.boundVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);
         reporter
@@ -79,7 +79,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
     }
   }
 
-  private static boolean isDisk(StorageClass storageClass) {
+  private static boolean isBlockStorage(StorageClass storageClass) {
     String text = storageClass.object().isPresent()
         ? storageClass.provisioner() + " " + fsType(storageClass)
         : storageClass.name();
@@ -100,14 +100,15 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
     for (ContainerRun run : node.runs()) {
       boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isUnderstood)
           && run.commands().stream().noneMatch(LogDirIsVolumeRoot::mayRemoveUnknownFiles);
-      if (run.commands().stream().anyMatch(LogDirIsVolumeRoot::removes)
+      if (run.commands().stream().anyMatch(LogDirIsVolumeRoot::isLostAndFoundRemoval)
           || !isUnderstood
-              && run.scripts().stream().anyMatch(each -> isNamed(each.text().raw()))) {
+              && run.scripts().stream()
+                  .anyMatch(each -> mentionsLostAndFound(each.text().raw()))) {
         return true;
       }
     }
-    return node.container().words("lifecycle", "postStart", "exec", "command").stream()
-        .anyMatch(word -> isNamed(word.text()));
+    return node.container().commandWords("lifecycle", "postStart", "exec", "command").stream()
+        .anyMatch(word -> mentionsLostAndFound(word.text()));
   }
 
   private static boolean mayRemoveUnknownFiles(Command command) {
@@ -116,13 +117,13 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
             && !command.arguments().stream().allMatch(ShellText::isKnown);
   }
 
-  private static boolean removes(Command command) {
-    return isNamed(command.text())
+  private static boolean isLostAndFoundRemoval(Command command) {
+    return mentionsLostAndFound(command.text())
         && command.words().stream()
             .noneMatch(word -> KEEPING.contains(word.text().raw()));
   }
 
-  private static boolean isNamed(String text) {
+  private static boolean mentionsLostAndFound(String text) {
     return LOST_AND_FOUND.matcher(text).find();
   }
 }

@@ -19,7 +19,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
               .hiddenBy()
               .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
         } else if (!isVoter && isMetadata(directory)) {
-          metadata(reporter, node, directory);
+          reportEphemeralMetadataDirectory(reporter, node, directory);
         }
       }
     }
@@ -58,7 +58,8 @@ public final class LogDirOutsideVolume implements ClusterRule {
         .about(directory.path());
   }
 
-  private static void metadata(Reporter reporter, KafkaNode node, LogDirectory directory) {
+  private static void reportEphemeralMetadataDirectory(
+      Reporter reporter, KafkaNode node, LogDirectory directory) {
     reporter
         .at(
             directory.mount().isPresent()

@@ -45,7 +45,7 @@ public final class NetworkFilesystem implements TemplateRule {
     List<PersistentVolume> bound = directory.boundVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {
       return bound.stream()
-          .flatMap(each -> source(each.object().node().at("spec")).stream())
+          .flatMap(each -> findInVolumeSource(each.object().node().at("spec")).stream())
           .findFirst();
     }
     Optional<String> name = directory.storageClass();
@@ -53,14 +53,14 @@ public final class NetworkFilesystem implements TemplateRule {
     return name.isPresent() && StorageClass.of(set.objects(), name).isNetworkFileSystem()
         ? Optional.of(
             new Found(volume.at("spec", "storageClassName").place(), "storage class " + name.get()))
-        : source(volume);
+        : findInVolumeSource(volume);
   }
 
   /**
    * Returns the network filesystem that a pod volume or a PersistentVolume {@code spec} refers to,
    * if any.
    */
-  private static Optional<Found> source(YamlNode volume) {
+  private static Optional<Found> findInVolumeSource(YamlNode volume) {
     for (YamlMap.Entry source :
         volume instanceof YamlMap map ? map.entries() : List.<YamlMap.Entry>of()) {
       if (StorageClass.isNetworkFileSystem(source.name())) {

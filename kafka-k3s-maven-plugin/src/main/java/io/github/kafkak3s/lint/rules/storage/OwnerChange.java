@@ -29,10 +29,11 @@ record OwnerChange(String container, Optional<String> user, Place place) {
     for (ContainerRun run : node.runs()) {
       for (ScriptRun script : run.isInit() ? run.runs() : List.<ScriptRun>of()) {
         for (Command command : script.commands()) {
-          String program = command.program().known().orElse("");
-          if (PROGRAMS.contains(program) && isLogDirectory(node, run.container(), command)) {
-            Optional<String> user =
-                program.equals("chown") && command.certain() ? userIn(command) : Optional.empty();
+          String program = command.program().valueIfKnown().orElse("");
+          if (PROGRAMS.contains(program) && targetsLogVolume(node, run.container(), command)) {
+            Optional<String> user = program.equals("chown") && command.certain()
+                ? parseOwnerUid(command)
+                : Optional.empty();
             last = Optional.of(new OwnerChange(run.container().name(), user, command.place()));
           }
         }
@@ -41,20 +42,20 @@ record OwnerChange(String container, Optional<String> user, Place place) {
     return last;
   }
 
-  private static boolean isLogDirectory(KafkaNode node, Container container, Command command) {
+  private static boolean targetsLogVolume(KafkaNode node, Container container, Command command) {
     return command.arguments().stream()
         .flatMap(word -> container.mountOf(word.raw()).stream())
         .anyMatch(mount -> holdsLogs(node, mount));
   }
 
   /** Returns the uid from a command such as {@code chown -R 1000:1000 /data}. */
-  private static Optional<String> userIn(Command command) {
+  private static Optional<String> parseOwnerUid(Command command) {
     return command.arguments().stream()
         .map(ShellText::raw)
         .filter(word -> !word.startsWith("-"))
         .findFirst()
         .map(owner -> owner.split("[:.]", 2)[0])
-        .filter(user -> !user.isEmpty() && Digits.only(user));
+        .filter(user -> !user.isEmpty() && Digits.containsOnlyDigits(user));
   }
 
   private static boolean holdsLogs(KafkaNode node, Mount mount) {

@@ -29,7 +29,8 @@ record PersistentMount(Mount mount, String displayName) {
     Workload workload = node.workload();
     for (Mount mount : node.container().mounts()) {
       String source = workload.volumeSource(mount.volume());
-      if (workload.claim(mount.volume()).isPresent() || source.equals("persistentVolumeClaim")) {
+      if (workload.findClaimTemplate(mount.volume()).isPresent()
+          || source.equals("persistentVolumeClaim")) {
         return Optional.of(new PersistentMount(mount, "the claim " + mount.volume()));
       }
       if (SOURCES.contains(source) && FOR_DATA.matcher(mount.path()).find() && !mount.readOnly()) {

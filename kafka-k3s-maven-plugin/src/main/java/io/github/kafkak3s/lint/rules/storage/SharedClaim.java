@@ -33,7 +33,7 @@ public final class SharedClaim implements LintRule {
 
   private static void report(
       Reporter reporter, KafkaNode node, KafkaNode other, SharedDirectory directory) {
-    Place place = directory.place(node).orElse(node.workload().podSpecPlace());
+    Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
     Reporter.FindingBuilder report = reporter
         .at(
             place,
@@ -43,7 +43,9 @@ public final class SharedClaim implements LintRule {
             + "or stays Pending on another node")
         .help("use volumeClaimTemplates of a StatefulSet, which create a claim for each pod");
     if (!other.workload().equals(node.workload())) {
-      directory.place(other).ifPresent(first -> report.related(first, "the first pod"));
+      directory
+          .findVolumeLocation(other)
+          .ifPresent(first -> report.related(first, "the first pod"));
     }
   }
 }

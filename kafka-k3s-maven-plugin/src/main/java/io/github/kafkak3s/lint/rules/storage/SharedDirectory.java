@@ -34,13 +34,13 @@ record SharedDirectory(String source, String namespace, String name, String belo
       // differently for each pod.
       Optional<Mount> mount = directory.mount();
       if (mount.isPresent() && mount.get().node().at("subPathExpr") == null) {
-        add(node, directory, mount.get(), shared);
+        addIfShareable(node, directory, mount.get(), shared);
       }
     }
     return List.copyOf(shared);
   }
 
-  private static void add(
+  private static void addIfShareable(
       KafkaNode node, LogDirectory directory, Mount mount, List<SharedDirectory> shared) {
     String below = mount.subPath() + directory.path().substring(mount.path().length());
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
@@ -58,7 +58,7 @@ record SharedDirectory(String source, String namespace, String name, String belo
   }
 
   /** Returns the source location of this directory's volume in a node's pod template. */
-  Optional<Place> place(KafkaNode node) {
+  Optional<Place> findVolumeLocation(KafkaNode node) {
     for (YamlMap volume : node.workload().volumes()) {
       if (volume.at(source, isHostPath() ? "path" : "claimName") instanceof YamlScalar value
           && value.text().equals(name)) {

@@ -29,15 +29,15 @@ public final class SmallScratchVolume implements TemplateRule {
     YamlNode size = isScratch ? volume.get().at("emptyDir", LIMIT) : null;
     boolean isOnDisk = !isScratch || volume.get().textAt("emptyDir", "medium").isEmpty();
     if (isOnDisk && size != null) {
-      compare(node, log, size, LIMIT, reporter);
+      reportIfLimitTooSmall(node, log, size, LIMIT, reporter);
     }
     YamlNode limit = node.container().node().at("resources", "limits", "ephemeral-storage");
     if (isOnDisk && limit != null) {
-      compare(node, log, limit, "the ephemeral-storage limit", reporter);
+      reportIfLimitTooSmall(node, log, limit, "the ephemeral-storage limit", reporter);
     }
   }
 
-  private static void compare(
+  private static void reportIfLimitTooSmall(
       KafkaNode node, GcLog log, YamlNode limit, String what, Reporter reporter) {
     Optional<Quantity> quantity = Quantity.parse(limit.textAt());
     if (quantity.filter(each -> each.mebibytes() < log.mebibytes()).isPresent()) {

@@ -57,15 +57,15 @@ public final class UnboundedRetention implements LintRule {
     Options options = node.declared();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
     long bytes = options.number(BYTES).orElse(-1L);
-    long segment = options.assumed().number("log.segment.bytes");
-    long partitions = options.assumed().number("num.partitions");
-    long factor = options.assumed().number("default.replication.factor");
+    long segment = options.toBrokerConfigWithDefaults().longValue("log.segment.bytes");
+    long partitions = options.toBrokerConfigWithDefaults().longValue("num.partitions");
+    long factor = options.toBrokerConfigWithDefaults().longValue("default.replication.factor");
     Place place = options.placeOf(BYTES);
     boolean hasOwn = false;
     long replicas = 0;
     double needed = 0;
     for (TopicCall call : created) {
-      Optional<Long> own = call.option("retention.bytes");
+      Optional<Long> own = call.numericConfigValue("retention.bytes");
       // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
       // on their keys.
       if (call.text().contains("remote.storage.enable=true")
@@ -79,7 +79,8 @@ public final class UnboundedRetention implements LintRule {
             * Math.min(brokers, call.factor().orElse(factor));
         replicas += count;
         needed += (double) count
-            * (own.orElse(bytes) + (double) call.option("segment.bytes").orElse(segment));
+            * (own.orElse(bytes)
+                + (double) call.numericConfigValue("segment.bytes").orElse(segment));
         place = own.isPresent() && !hasOwn ? call.place() : place;
         hasOwn |= own.isPresent();
       } else if (own.isPresent() && bytes >= 0) {
@@ -100,16 +101,17 @@ public final class UnboundedRetention implements LintRule {
       replicas = Math.max(replicas, ofDefault);
       needed = ofDefault * ((double) bytes + segment);
     }
-    Optional<BigDecimal> disk = disk(node);
+    Optional<BigDecimal> disk = totalDiskBytes(node);
     if (disk.isEmpty() || replicas <= 0) {
       return;
     }
     long onBroker = (replicas + brokers - 1) / brokers;
-    long mebibytes =
-        (long) ((needed / Math.min(brokers, replicas) + metadata(options).doubleValue()) / MEBI);
+    long mebibytes = (long)
+        ((needed / Math.min(brokers, replicas) + maxMetadataLogBytes(options).doubleValue())
+            / MEBI);
     long size = (long) (disk.get().doubleValue() / MEBI);
     if (mebibytes > size) {
-      RetentionLimits fit = RetentionLimits.fitting(size, onBroker);
+      RetentionLimits fit = RetentionLimits.forDiskSize(size, onBroker);
 
       reporter
           .at(
@@ -129,7 +131,7 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /** Returns the maximum size of the metadata log: its retention size plus the active segment. */
-  private static BigDecimal metadata(Options options) {
+  private static BigDecimal maxMetadataLogBytes(Options options) {
     return BigDecimal.valueOf(options.number("metadata.max.retention.bytes").orElse(0L))
         .multiply(BigDecimal.valueOf(2));
   }
@@ -139,8 +141,8 @@ public final class UnboundedRetention implements LintRule {
    * controller writes 12 MB a day.
    */
   private static void checkMetadataFitsDisk(KafkaNode node, Reporter reporter) {
-    BigDecimal needed = metadata(node.declared());
-    Optional<BigDecimal> disk = disk(node);
+    BigDecimal needed = maxMetadataLogBytes(node.declared());
+    Optional<BigDecimal> disk = totalDiskBytes(node);
     if (disk.isPresent() && disk.get().compareTo(needed) < 0) {
       reporter
           .at(
@@ -154,7 +156,7 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /** Returns the total size of a node's disks, or empty if any size is unknown. */
-  private static Optional<BigDecimal> disk(KafkaNode node) {
+  private static Optional<BigDecimal> totalDiskBytes(KafkaNode node) {
     BigDecimal disk = BigDecimal.ZERO;
     for (LogDirectory directory : node.logDirectories()) {
       if (directory.size().isEmpty()) {

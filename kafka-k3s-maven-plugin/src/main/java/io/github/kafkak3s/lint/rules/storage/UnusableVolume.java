@@ -34,20 +34,20 @@ public final class UnusableVolume implements LintRule {
     if (bundle.kafkaWorkloads().isEmpty()) {
       return;
     }
-    bundle.firstNodes().forEach(node -> readOnly(node, reporter));
+    bundle.firstNodes().forEach(node -> checkReadOnlyMounts(node, reporter));
     ManifestSet set = bundle.set();
     set.ofKind("StorageClass").forEach(object -> checkBindingMode(object, reporter));
     List<Claim> claims = Claim.of(bundle.workloads(), set);
     List<K8sObject> volumes = set.ofKind("PersistentVolume");
     for (Claim claim : claims) {
-      unsupported(claim, set, reporter);
+      checkLocalPathRestrictions(claim, set, reporter);
       volumes.stream()
           .filter(volume -> !volume.name().isEmpty())
           .filter(volume -> volume.name().equals(claim.spec().textAt("volumeName")))
           .forEach(volume -> checkNamedVolume(claim, volume, reporter));
     }
     if (hasAllPods(reporter)) {
-      unused(bundle, claims, volumes, reporter);
+      checkUnusedClaimsAndVolumes(bundle, claims, volumes, reporter);
     }
   }
 
@@ -100,7 +100,7 @@ public final class UnusableVolume implements LintRule {
     }
   }
 
-  private static void readOnly(KafkaNode node, Reporter reporter) {
+  private static void checkReadOnlyMounts(KafkaNode node, Reporter reporter) {
     for (LogDirectory directory : node.logDirectories()) {
       if (directory.mount().filter(Container.Mount::readOnly).isPresent()
           && directory.isPersistent()) {
@@ -141,7 +141,7 @@ public final class UnusableVolume implements LintRule {
    * Reports PVC settings that the K3s local-path provisioner rejects
    * (rancher/local-path-provisioner, provisioner.go).
    */
-  private static void unsupported(Claim claim, ManifestSet set, Reporter reporter) {
+  private static void checkLocalPathRestrictions(Claim claim, ManifestSet set, Reporter reporter) {
     String name = claim.spec().textAt(CLASS);
     boolean isLocalPath = !name.isEmpty()
         && StorageClass.of(set.objects(), Optional.of(name))
@@ -241,7 +241,7 @@ public final class UnusableVolume implements LintRule {
                 : "change the claim or the volume so that they match");
   }
 
-  private static void unused(
+  private static void checkUnusedClaimsAndVolumes(
       ManifestModel bundle, List<Claim> claims, List<K8sObject> volumes, Reporter reporter) {
     Set<String> mounted = new HashSet<>();
     for (Workload workload : bundle.workloads()) {

@@ -32,23 +32,23 @@ public final class JobNotRerunnable implements LintRule {
       if (isJob || job.is("CronJob")) {
         List<JobScript> scripts = JobScript.of(workload);
         if (isKraft) {
-          scripts.forEach(script -> rejected(script, reporter));
+          scripts.forEach(script -> checkRejectedCalls(script, reporter));
         }
         scripts.forEach(script -> script
             .ignoredFailure()
             .ifPresent(hidden -> reportIgnoredFailure(hidden, script, reporter)));
         if (isJob) {
-          retries(workload, scripts, reporter);
+          checkRetries(workload, scripts, reporter);
         }
-        if (isJob && bundle.isGitOps() && !isReplaced(job)) {
+        if (isJob && bundle.isGitOps() && !isRecreatedOnSync(job)) {
           checkTtl(job, reporter);
-          name(job, scripts, reporter);
+          checkFixedName(job, scripts, reporter);
         }
       }
     }
   }
 
-  private static void rejected(JobScript script, Reporter reporter) {
+  private static void checkRejectedCalls(JobScript script, Reporter reporter) {
     for (Command command : script.run().commands()) {
       Optional<RefusedCall.Problem> error =
           RefusedCall.of(command, reporter.bundle().nodes());
@@ -69,7 +69,7 @@ public final class JobNotRerunnable implements LintRule {
    */
   private static void reportIgnoredFailure(
       JobScript.IgnoredFailure hidden, JobScript script, Reporter reporter) {
-    boolean needsKafka = script.waits() || script.failsWithoutKafka();
+    boolean needsKafka = script.mayWaitInLoop() || script.failsWithoutKafka();
     Reporter.FindingBuilder report = reporter
         .at(
             hidden.place(),
@@ -79,19 +79,19 @@ public final class JobNotRerunnable implements LintRule {
                 ? "if only this command fails, the Job still completes"
                 : "the Job completes although nothing was created")
         .help("add set -e, and wait for each background command by its process id");
-    if (script.waits()) {
+    if (script.mayWaitInLoop()) {
       report.severity(WARNING);
     } else if (needsKafka) {
-      report.latent();
+      report.markLatent();
     }
   }
 
-  private static void retries(Workload workload, List<JobScript> scripts, Reporter reporter) {
+  private static void checkRetries(Workload workload, List<JobScript> scripts, Reporter reporter) {
     K8sObject job = workload.object();
     boolean isOnce = job.node().textAt("spec", "backoffLimit").equals("0")
         && workload.podSpec().textAt("restartPolicy").equals("Never");
     boolean asks = scripts.stream().anyMatch(JobScript::callsKafka);
-    if (isOnce && asks && scripts.stream().noneMatch(JobScript::waits)) {
+    if (isOnce && asks && scripts.stream().noneMatch(JobScript::mayWaitInLoop)) {
       reporter
           .at(
               job.keyPlaceOf("spec", "backoffLimit"),
@@ -103,7 +103,7 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   /** Returns whether Argo CD or Flux recreates the Job on each sync. */
-  private static boolean isReplaced(K8sObject job) {
+  private static boolean isRecreatedOnSync(K8sObject job) {
     String hook = job.annotations().getOrDefault(HOOK, "");
     return !hook.isEmpty() && !hook.equals("Skip")
         || job.hasSyncOption("Replace=true")
@@ -122,14 +122,14 @@ public final class JobNotRerunnable implements LintRule {
               job.keyPlaceOf("spec", "ttlSecondsAfterFinished"),
               job.displayName()
                   + " has ttlSecondsAfterFinished: Kubernetes deletes it, but it is still in Git")
-          .latent()
+          .markLatent()
           .consequence(
               "the application stays OutOfSync, or every sync creates and runs the Job again")
           .help("remove ttlSecondsAfterFinished, or make the Job a hook");
     }
   }
 
-  private static void name(K8sObject job, List<JobScript> scripts, Reporter reporter) {
+  private static void checkFixedName(K8sObject job, List<JobScript> scripts, Reporter reporter) {
     boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafka);
     if (holdsWork && !HASHED.matcher(job.name()).matches()) {
       reporter

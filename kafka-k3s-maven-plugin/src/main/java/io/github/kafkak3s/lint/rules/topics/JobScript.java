@@ -46,11 +46,11 @@ record JobScript(String text, ScriptRun run) {
 
   /** Returns whether the script calls a Kafka tool that can modify the cluster. */
   boolean callsKafka() {
-    return run.commands().stream().anyMatch(JobScript::isChanging);
+    return run.commands().stream().anyMatch(JobScript::mayModifyCluster);
   }
 
   /** Returns whether the script may wait in a loop. */
-  boolean waits() {
+  boolean mayWaitInLoop() {
     return LOOP.matcher(text).find() || !run.isUnderstood();
   }
 
@@ -62,14 +62,15 @@ record JobScript(String text, ScriptRun run) {
     return run.commands().stream()
         .filter(command -> command.failure() == Command.Failure.STOPS)
         .filter(command -> command.manner() != Command.Manner.BACKGROUND)
-        .anyMatch(command -> command.program().known().flatMap(KafkaTool::of).isPresent());
+        .anyMatch(
+            command -> command.program().valueIfKnown().flatMap(KafkaTool::of).isPresent());
   }
 
   /** Returns the first call to a Kafka tool whose failure the script ignores. */
   Optional<IgnoredFailure> ignoredFailure() {
     boolean isBare = BARE_WAIT.matcher(text).find() && !WAIT_FOR.matcher(text).find();
     for (Command command : run.commands()) {
-      if (isChanging(command) && !READING.matcher(command.text()).find()) {
+      if (mayModifyCluster(command) && !READING.matcher(command.text()).find()) {
         String program = command.name();
         if (command.manner() == Command.Manner.BACKGROUND) {
           if (isBare) {
@@ -89,7 +90,7 @@ record JobScript(String text, ScriptRun run) {
    * {@code kafka-topics --describe} or by searching the topic list for its name.
    */
   private boolean isCheckedLater(Command changing) {
-    Optional<String> topic = topic(changing);
+    Optional<String> topic = parseTopicName(changing);
     if (topic.isEmpty()) {
       return false;
     }
@@ -97,7 +98,7 @@ record JobScript(String text, ScriptRun run) {
       if (command.failure() == Command.Failure.STOPS
           && command.name().startsWith("kafka-topics")
           && command.text().contains("--describe")
-          && topic(command).equals(topic)) {
+          && parseTopicName(command).equals(topic)) {
         return true;
       }
     }
@@ -107,12 +108,12 @@ record JobScript(String text, ScriptRun run) {
         && last.substring(last.lastIndexOf('|')).contains(topic.get());
   }
 
-  private static Optional<String> topic(Command command) {
+  private static Optional<String> parseTopicName(Command command) {
     Matcher matcher = TOPIC.matcher(command.text());
     return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  private static boolean isChanging(Command command) {
+  private static boolean mayModifyCluster(Command command) {
     return CHANGING.matcher(command.name()).matches();
   }
 }

@@ -35,14 +35,14 @@ final class RefusedCall {
     List<ShellText> arguments = command.arguments();
     boolean hasServer = false;
     for (int i = 0; i < arguments.size(); i++) {
-      String word = arguments.get(i).shown("");
+      String word = arguments.get(i).renderWithPlaceholder("");
       if (REMOVED.contains(word)) {
         return Optional.of(new Problem(
             "kafka-topics has no option %s, only %s".formatted(word, SERVER), ADD_SERVER));
       }
-      String before = i > 0 ? arguments.get(i - 1).shown("") : "";
+      String before = i > 0 ? arguments.get(i - 1).renderWithPlaceholder("") : "";
       Optional<String> refused = arguments.get(i).isKnown() && command.text().contains("--create")
-          ? ofTopic(word.startsWith("--") ? word : before + "=" + word, nodes)
+          ? validateTopicArgument(word.startsWith("--") ? word : before + "=" + word, nodes)
           : Optional.empty();
       if (refused.isPresent()) {
         return Optional.of(new Problem(refused.get(), "correct the argument of kafka-topics"));
@@ -63,7 +63,7 @@ final class RefusedCall {
    * Validates a topic name or topic config, unless it contains a placeholder that a tool may fill
    * in.
    */
-  private static Optional<String> ofTopic(String given, List<KafkaNode> nodes) {
+  private static Optional<String> validateTopicArgument(String given, List<KafkaNode> nodes) {
     if (given.matches("--topic=(?![\\w.-]{1,249}$)[^${<%@]+")) {
       return Optional.of("a topic name has only letters, digits, '.', '_' and '-', at most 249");
     }
@@ -77,7 +77,10 @@ final class RefusedCall {
     OptionStatus status =
         nodes.get(0).declared().catalogue().status(OptionKind.TOPIC, parts[1], Map.of());
     return status.isRead()
-        ? status.option().flatMap(each -> each.problem(parts[2])).map(why -> parts[1] + ": " + why)
+        ? status
+            .option()
+            .flatMap(each -> each.findProblem(parts[2]))
+            .map(why -> parts[1] + ": " + why)
         : Optional.of(status.message());
   }
 }

@@ -44,7 +44,7 @@ class JaasTest {
   @Test
   void kafkaParsesGeneratedConfig() {
     String text = new LoginModules(Optional.of("broker"), List.of("broker", "order-service"))
-        .text("PLAIN", user -> "of-" + user);
+        .toJaasConfig("PLAIN", user -> "of-" + user);
     Map<String, Password> options =
         Map.of("plain." + SaslConfigs.SASL_JAAS_CONFIG, new Password(text));
     JaasContext context =

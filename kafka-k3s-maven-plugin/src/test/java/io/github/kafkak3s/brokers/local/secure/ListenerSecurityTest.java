@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ListenerSecurityTest {
   private static List<ListenerSecurity> listeners(String... changes) throws IOException {
     Map<String, String> texts =
-        new TreeMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
+        new TreeMap<>(CaseFiles.readFiles(CaseFiles.groupDirectory("rehearse").resolve("secured")));
     for (int i = 0; i < changes.length; i += 2) {
       String from = changes[i];
       String to = changes[i + 1];
@@ -30,7 +30,7 @@ class ListenerSecurityTest {
     return ListenerSecurity.of(bundle.nodes().get(0));
   }
 
-  private static List<String> shown(List<ListenerSecurity> listeners) {
+  private static List<String> describeListeners(List<ListenerSecurity> listeners) {
     return listeners.stream()
         .map(listener -> listener.name() + " "
             + listener.protocol().map(Enum::name).orElse("") + " " + listener.use())
@@ -41,14 +41,14 @@ class ListenerSecurityTest {
   void listsAllListenersOfCombinedNode() throws Exception {
     assertEquals(
         List.of("BROKER SSL BROKERS", "CLIENT SASL_SSL CLIENTS", "CONTROLLER SSL CONTROLLERS"),
-        shown(listeners()));
+        describeListeners(listeners()));
   }
 
   @Test
   void includesControllerListenerForBrokerOnlyNode() throws Exception {
     assertEquals(
         List.of("BROKER SSL BROKERS", "CLIENT SASL_SSL CLIENTS", "CONTROLLER SSL CONTROLLERS"),
-        shown(listeners(
+        describeListeners(listeners(
             "process.roles=broker,controller", "process.roles=broker", ",CONTROLLER://:9093", "")));
   }
 
@@ -79,6 +79,6 @@ class ListenerSecurityTest {
                 + "org.example.B")
         .get(1);
     assertEquals(List.of("PLAIN", "SCRAM-SHA-512", "OAUTHBEARER"), listener.mechanisms());
-    assertEquals(List.of("SCRAM-SHA-512", "OAUTHBEARER"), listener.supported());
+    assertEquals(List.of("SCRAM-SHA-512", "OAUTHBEARER"), listener.supportedMechanisms());
   }
 }

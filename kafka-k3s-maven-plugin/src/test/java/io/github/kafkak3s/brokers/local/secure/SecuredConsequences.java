@@ -57,7 +57,7 @@ class SecuredConsequences {
   @MethodSource("releases")
   void worksWithMtlsBetweenBrokersAndScramForClients(String release) throws Exception {
     run(
-        LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured")),
+        LocalBundles.loadModel(CaseFiles.groupDirectory("rehearse").resolve("secured")),
         release,
         Addressing.OWN_ADDRESSES,
         false,
@@ -67,7 +67,7 @@ class SecuredConsequences {
   @Test
   void worksAsSingleNodeOnFreePorts() throws Exception {
     run(
-        LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured")),
+        LocalBundles.loadModel(CaseFiles.groupDirectory("rehearse").resolve("secured")),
         "4.3.1",
         Addressing.OWN_PORTS,
         true,
@@ -87,7 +87,8 @@ class SecuredConsequences {
 
   @Test
   void rehearsalPassesWithoutLeakingSecrets() throws Exception {
-    ManifestModel bundle = LocalBundles.loadModel(CaseFiles.group("rehearse").resolve("secured"));
+    ManifestModel bundle =
+        LocalBundles.loadModel(CaseFiles.groupDirectory("rehearse").resolve("secured"));
     try (LocalCluster local = LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
@@ -105,7 +106,7 @@ class SecuredConsequences {
       String topics = rehearsal.steps().get(Step.TOPICS.ordinal()).summary();
       assertTrue(topics.endsWith(", and 2 clients without access rejected"), topics);
       String told = rehearsal.toString();
-      List<String> secrets = secrets(directory.resolve("run"));
+      List<String> secrets = collectSecrets(directory.resolve("run"));
       assertTrue(secrets.size() >= 8, secrets::toString);
       secrets.forEach(secret -> assertFalse(told.contains(secret)));
     }
@@ -113,8 +114,8 @@ class SecuredConsequences {
 
   /** Returns a variant of the secured bundle with SASL between Kafka nodes and mTLS for clients. */
   private Path bundleWithSwappedAuthentication() throws IOException {
-    Map<String, String> texts =
-        new LinkedHashMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
+    Map<String, String> texts = new LinkedHashMap<>(
+        CaseFiles.readFiles(CaseFiles.groupDirectory("rehearse").resolve("secured")));
     String config = texts.get("configmap.yaml");
     String plain = "org.apache.kafka.common.security.plain.PlainLoginModule required";
     String login = plain + " username=\"kafka-broker\" password=\"${dir:/etc/kafka-tls:broker}\""
@@ -167,24 +168,25 @@ class SecuredConsequences {
       Path client = cluster.clientProperties(cluster.clientListener());
       assertEquals(
           Integer.toString(RECORDS),
-          answer(cluster, "round-trip", client.toString(), "orders", "" + RECORDS));
+          runClient(cluster, "round-trip", client.toString(), "orders", "" + RECORDS));
       Map<String, String> expected = new LinkedHashMap<>();
       Map<String, String> got = new LinkedHashMap<>();
       for (RefusedClient refused : cluster.refusedClients()) {
         expected.put(refused.what(), refused.exception());
         got.put(
-            refused.what(), answer(cluster, "describe", refused.properties().toString(), "orders"));
+            refused.what(),
+            runClient(cluster, "describe", refused.properties().toString(), "orders"));
       }
       assertEquals(expected, got);
       assertEquals(strangers, List.copyOf(expected.keySet()));
-      secrets = secrets(run);
+      secrets = collectSecrets(run);
       // Even a single node has four passwords and two lines of private key.
       assertTrue(secrets.size() >= 6, secrets::toString);
       String replacements = cluster.replacements().toString();
       secrets.forEach(secret -> assertFalse(replacements.contains(secret)));
     }
     // After close, logs and other files remain, but no secrets.
-    Map<Path, String> left = texts(run);
+    Map<Path, String> left = readFiles(run);
     assertTrue(left.keySet().stream().anyMatch(file -> file.endsWith("kafka.log")));
     for (String secret : secrets) {
       left.forEach((file, text) -> assertFalse(text.contains(secret), file::toString));
@@ -193,7 +195,7 @@ class SecuredConsequences {
     assertEquals(List.of(), files(run, "clients"));
   }
 
-  private static String answer(LocalCluster cluster, String... arguments) throws Exception {
+  private static String runClient(LocalCluster cluster, String... arguments) throws Exception {
     Path errors = Files.createTempFile("client", ".log");
     Process process =
         cluster.startChild(SecuredClientMain.class.getName(), "96m", List.of(arguments), errors);
@@ -221,9 +223,9 @@ class SecuredConsequences {
   }
 
   /** Collects every password and every private key line from the run directory. */
-  private static List<String> secrets(Path run) throws IOException {
+  private static List<String> collectSecrets(Path run) throws IOException {
     List<String> secrets = new ArrayList<>();
-    for (Map.Entry<Path, String> file : texts(run).entrySet()) {
+    for (Map.Entry<Path, String> file : readFiles(run).entrySet()) {
       String directory = file.getKey().getParent().getFileName().toString();
       String name = file.getKey().getFileName().toString();
       if (directory.equals("secrets") && name.startsWith("password")) {
@@ -244,13 +246,13 @@ class SecuredConsequences {
   }
 
   private static List<Path> files(Path run, String parent) throws IOException {
-    return texts(run).keySet().stream()
+    return readFiles(run).keySet().stream()
         .filter(file -> file.getParent().getFileName().toString().equals(parent))
         .toList();
   }
 
   /** Reads all files except Kafka's data volumes, whose index files are large and sparse. */
-  private static Map<Path, String> texts(Path run) throws IOException {
+  private static Map<Path, String> readFiles(Path run) throws IOException {
     Map<Path, String> texts = new LinkedHashMap<>();
     try (Stream<Path> files = Files.walk(run)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {

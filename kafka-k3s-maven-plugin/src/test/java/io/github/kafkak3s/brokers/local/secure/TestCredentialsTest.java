@@ -65,17 +65,17 @@ class TestCredentialsTest {
    */
   private static ManifestModel bundle(String... changes) throws IOException {
     Map<String, String> texts =
-        new TreeMap<>(CaseFiles.texts(CaseFiles.group("rehearse").resolve("secured")));
+        new TreeMap<>(CaseFiles.readFiles(CaseFiles.groupDirectory("rehearse").resolve("secured")));
     for (int i = 0; i < changes.length; i += 2) {
       String from = changes[i];
       String to = changes[i + 1];
       assertTrue(texts.values().stream().anyMatch(text -> text.contains(from)), from);
       texts.replaceAll((file, text) -> text.replace(from, to));
     }
-    return observed(texts);
+    return buildModel(texts);
   }
 
-  private static ManifestModel observed(Map<String, String> texts) {
+  private static ManifestModel buildModel(Map<String, String> texts) {
     Findings findings = new Findings();
     ManifestSet set =
         ManifestSet.of(new Bundle("secured", new TreeMap<>(texts)), "deploy", findings);
@@ -123,7 +123,7 @@ class TestCredentialsTest {
                   ? "valueFrom: {secretKeyRef: {name: kafka, key: " + parts[0] + "}}}\n"
                   : "value: " + parts[1] + "}\n");
     }
-    return observed(Map.of("kafka.yaml", text.toString()));
+    return buildModel(Map.of("kafka.yaml", text.toString()));
   }
 
   private TestCredentials credentials(ManifestModel bundle) throws LocalException {
@@ -136,7 +136,7 @@ class TestCredentialsTest {
   }
 
   /** Resolves secret file references in the same way as Kafka's config provider. */
-  private static Map<String, String> resolved(Map<String, String> options) {
+  private static Map<String, String> resolveReferences(Map<String, String> options) {
     Map<String, String> resolved = new LinkedHashMap<>();
     options.forEach((option, value) -> {
       Matcher matcher = REFERENCE.matcher(value);
@@ -157,9 +157,10 @@ class TestCredentialsTest {
   }
 
   /** Loads a Kafka node's key store and trust store with Kafka's own SSL engine factory. */
-  private static DefaultSslEngineFactory stores(ManifestModel bundle, Map<String, String> options) {
+  private static DefaultSslEngineFactory loadStores(
+      ManifestModel bundle, Map<String, String> options) {
     Map<String, Object> all = new HashMap<>();
-    for (Map<String, String> each : List.of(withDefaults(bundle), resolved(options))) {
+    for (Map<String, String> each : List.of(withDefaults(bundle), resolveReferences(options))) {
       each.forEach((option, value) -> {
         if (option.startsWith("ssl.")) {
           boolean isSecret = option.contains("password")
@@ -202,7 +203,7 @@ class TestCredentialsTest {
   private String subject(String... changes) throws Exception {
     ManifestModel bundle = bundle(changes);
     try (TestCredentials credentials = credentials(bundle)) {
-      return certificate(stores(bundle, write(credentials, bundle)).keystore())
+      return certificate(loadStores(bundle, write(credentials, bundle)).keystore())
           .getSubjectX500Principal()
           .getName();
     }
@@ -230,7 +231,7 @@ class TestCredentialsTest {
           "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
       expected.put("config.providers", "dir,testcredentials");
       assertEquals(List.copyOf(expected.entrySet()), List.copyOf(lines.entrySet()));
-      assertEquals(List.of(), credentials.leftOut());
+      assertEquals(List.of(), credentials.describeUnsupportedMechanisms());
     }
   }
 
@@ -238,7 +239,7 @@ class TestCredentialsTest {
   void certificateHasBundleSubjectAndPodSans() throws Exception {
     ManifestModel bundle = bundle();
     try (TestCredentials credentials = credentials(bundle)) {
-      DefaultSslEngineFactory stores = stores(bundle, write(credentials, bundle));
+      DefaultSslEngineFactory stores = loadStores(bundle, write(credentials, bundle));
       assertTrustStoreVerifiesKey(stores);
       X509Certificate certificate = certificate(stores.keystore());
       assertEquals(
@@ -314,7 +315,7 @@ class TestCredentialsTest {
       try (TestCredentials credentials = credentials(bundle)) {
         Map<String, String> options = credentials.write(
             bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets-" + number++));
-        assertTrustStoreVerifiesKey(stores(bundle, options));
+        assertTrustStoreVerifiesKey(loadStores(bundle, options));
         assertFalse(options.toString().contains("changeit"), form);
         assertFalse(credentials.replacements().toString().contains("changeit"), form);
       }
@@ -351,7 +352,7 @@ class TestCredentialsTest {
         "KAFKA_CONFLUENT_LICENSE: SECRET");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
-      assertTrustStoreVerifiesKey(stores(bundle, options));
+      assertTrustStoreVerifiesKey(loadStores(bundle, options));
       assertEquals("", options.get("confluent.license"));
       assertTrue(
           options
@@ -375,7 +376,7 @@ class TestCredentialsTest {
         String prefix = "listener.name." + listener + ".";
         Map<String, String> own = new LinkedHashMap<>();
         options.forEach((option, value) -> own.put(option.replace(prefix, ""), value));
-        assertTrustStoreVerifiesKey(stores(bundle, own));
+        assertTrustStoreVerifiesKey(loadStores(bundle, own));
       }
       assertTrue(options.containsKey("listener.name.client.plain.sasl.jaas.config"));
     }
@@ -392,7 +393,7 @@ class TestCredentialsTest {
 
   private String keyAlgorithm(ManifestModel bundle) throws Exception {
     try (TestCredentials credentials = credentials(bundle)) {
-      return stores(bundle, write(credentials, bundle))
+      return loadStores(bundle, write(credentials, bundle))
           .truststore()
           .getCertificate("kafka0")
           .getPublicKey()
@@ -426,7 +427,10 @@ class TestCredentialsTest {
           options
               .get("listener.name.controller.plain.sasl.jaas.config")
               .replaceAll("\\$\\{testcredentials:[^:}]+:password-[0-9]+}", "PASSWORD"));
-      said = options + words.toString() + credentials.replacements() + credentials.leftOut();
+      said = options
+          + words.toString()
+          + credentials.replacements()
+          + credentials.describeUnsupportedMechanisms();
       for (Path file : files()) {
         if (file.endsWith("format.args")) {
           Matcher matcher = Pattern.compile("password=([^]]+)").matcher(text(file));
@@ -547,19 +551,19 @@ class TestCredentialsTest {
           Map.of(
               "a wrong password", "SaslAuthenticationException",
               "no ACL", "TopicAuthorizationException"),
-          refused(credentials, "CLIENT"));
+          expectedRejections(credentials, "CLIENT"));
       assertEquals(
           Map.of(
               "a certificate from an untrusted CA", "SslAuthenticationException",
               "no ACL", "TopicAuthorizationException"),
-          refused(credentials, "BROKER"));
+          expectedRejections(credentials, "BROKER"));
       assertTrue(credentials.isSecured("CLIENT"));
       assertFalse(credentials.isSecured("CONTROLLER"));
     }
   }
 
-  private static Map<String, String> refused(TestCredentials credentials, String listener)
-      throws LocalException {
+  private static Map<String, String> expectedRejections(
+      TestCredentials credentials, String listener) throws LocalException {
     return credentials.refusedClients(listener, "a:9092").stream()
         .collect(Collectors.toMap(RefusedClient::what, RefusedClient::exception));
   }
@@ -585,7 +589,7 @@ class TestCredentialsTest {
             .containsKey("super.users"));
         assertEquals(
             Map.of("a wrong password", "SaslAuthenticationException"),
-            refused(credentials, "CLIENT"));
+            expectedRejections(credentials, "CLIENT"));
       }
     }
   }
@@ -603,7 +607,7 @@ class TestCredentialsTest {
       assertEquals(
           List.of("listener CLIENT: there are no test credentials for GSSAPI, so the listener is"
               + " left out"),
-          credentials.leftOut());
+          credentials.describeUnsupportedMechanisms());
       assertEquals("", options.get("listener.name.client.gssapi.sasl.jaas.config"));
       assertEquals(List.of(), credentials.formatArguments(bundle.nodes().get(0), List.of()));
       assertEquals(List.of(), credentials.refusedClients("CLIENT", "a:9092"));
@@ -618,7 +622,7 @@ class TestCredentialsTest {
             + "    listener.name.client.oauthbearer.sasl.jaas.config=${dir:/etc/kafka-tls:jaas}");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
-      assertEquals(List.of(), credentials.leftOut());
+      assertEquals(List.of(), credentials.describeUnsupportedMechanisms());
       String module =
           "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required";
       assertEquals(module + ";", options.get("listener.name.client.oauthbearer.sasl.jaas.config"));
@@ -637,12 +641,12 @@ class TestCredentialsTest {
       assertFalse(credentials.isLeftOut("CLIENT"));
       assertEquals(
           List.of("listener CLIENT: there are no test credentials for GSSAPI"),
-          credentials.leftOut());
+          credentials.describeUnsupportedMechanisms());
       assertEquals("SCRAM-SHA-512", options.get("listener.name.client.sasl.enabled.mechanisms"));
     }
   }
 
-  private static String refusal(String... changes) throws IOException {
+  private static String errorMessageFor(String... changes) throws IOException {
     ManifestModel bundle = bundle(changes);
     return assertThrows(
             LocalException.class,
@@ -656,18 +660,19 @@ class TestCredentialsTest {
         "deploy/configmap.yaml:8:5: nodes authenticate to each other at listener BROKER of pod"
             + " events-0 by GSSAPI, but it accepts only SCRAM-SHA-512, so Kafka exits. Set"
             + " sasl.mechanism.inter.broker.protocol to a mechanism of sasl.enabled.mechanisms.",
-        refusal("BROKER:SSL", "BROKER:SASL_SSL"));
+        errorMessageFor("BROKER:SSL", "BROKER:SASL_SSL"));
     assertEquals(
         "deploy/configmap.yaml:8:5: nodes authenticate to each other at listener BROKER of pod"
             + " events-0 by GSSAPI, for which there are no test credentials. Use an environment"
             + " whose nodes use SSL, PLAIN or SCRAM.",
-        refusal("BROKER:SSL", "BROKER:SASL_SSL", "mechanisms=SCRAM-SHA-512", "mechanisms=GSSAPI"));
+        errorMessageFor(
+            "BROKER:SSL", "BROKER:SASL_SSL", "mechanisms=SCRAM-SHA-512", "mechanisms=GSSAPI"));
     assertEquals(
         "deploy/configmap.yaml:37:5: authorizer.class.name of pod events-0 is"
             + " org.example.Authorizer, which is not part of Kafka, so the pod cannot run here."
             + " Use an"
             + " environment without it.",
-        refusal(
+        errorMessageFor(
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "org.example.Authorizer"));
   }
 
@@ -719,7 +724,7 @@ class TestCredentialsTest {
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
       assertEquals("testcredentials", options.get("config.providers"));
-      assertTrustStoreVerifiesKey(stores(bundle, options));
+      assertTrustStoreVerifiesKey(loadStores(bundle, options));
     }
   }
 

@@ -24,7 +24,7 @@ public class ImageConsequences {
 
   private static SetUp setUp(BareNodes nodes, List<String> mounted, Map<String, String> variables)
       throws Exception {
-    BareNode node = nodes.node(0, nodes.combined(0, 0));
+    BareNode node = nodes.createNode(0, nodes.combinedNodeConfig(0, 0));
     Path stock = Files.createDirectories(nodes.root().resolve("stock"));
     Path mount = Files.createDirectories(nodes.root().resolve("mount"));
     Path made = Files.createDirectories(nodes.root().resolve("made"));
@@ -60,7 +60,8 @@ public class ImageConsequences {
   @Reproduces("KK4007")
   void variableWinsOverTheFile(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<String> file = nodes.combined(0, 0).with("num.partitions", "12").lines();
+      List<String> file =
+          nodes.combinedNodeConfig(0, 0).with("num.partitions", "12").lines();
       SetUp setUp = setUp(nodes, file, Map.of("KAFKA_NUM_PARTITIONS", "3"));
       assertEquals(0, setUp.ended().exit(), setUp.ended()::toString);
       assertEquals("3", setUp.options().getProperty("num.partitions"));
@@ -72,7 +73,8 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       String name = "KAFKA_LISTENER_NAME_CLIENT_SCRAM_SHA_512_SASL_JAAS_CONFIG";
       String right = "KAFKA_LISTENER_NAME_CLIENT_SCRAM___SHA___512_SASL_JAAS_CONFIG";
-      SetUp setUp = setUp(nodes, nodes.combined(0, 0).lines(), Map.of(name, "a", right, "b"));
+      SetUp setUp =
+          setUp(nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of(name, "a", right, "b"));
       assertEquals(
           "a", setUp.options().getProperty("listener.name.client.scram.sha.512.sasl.jaas.config"));
       assertEquals(
@@ -92,8 +94,8 @@ public class ImageConsequences {
   @Reproduces("KK4011")
   void serviceVariablesAreAddedToMountedFile(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      SetUp beside =
-          setUp(nodes, nodes.combined(0, 0).lines(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
+      SetUp beside = setUp(
+          nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(0, beside.ended().exit(), beside.ended()::toString);
       assertEquals("10.43.7.9", beside.options().getProperty("service.host"));
       assertFalse(beside.options().getProperty("node.id").isEmpty());

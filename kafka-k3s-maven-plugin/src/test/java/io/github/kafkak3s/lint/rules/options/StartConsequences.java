@@ -18,7 +18,7 @@ public class StartConsequences {
   /** Returns a minimal working config. Each test breaks one part of it. */
   private static BareOptions validConfig(BareNodes nodes) {
     return nodes
-        .combined(0, 0)
+        .combinedNodeConfig(0, 0)
         .with("offsets.topic.replication.factor", "1")
         .with("transaction.state.log.replication.factor", "1")
         .with("transaction.state.log.min.isr", "1");
@@ -26,11 +26,11 @@ public class StartConsequences {
 
   private static void assertStartFails(BareNodes nodes, BareOptions options, String message)
       throws Exception {
-    BareNode.ProcessResult ended = nodes.node(0, options).start().awaitExit();
+    BareNode.ProcessResult ended = nodes.createNode(0, options).start().awaitExit();
     assertTrue(ended.failedWith(message), () -> "expected: " + message + "\n" + ended);
   }
 
-  private static String idsDiffer(BareNodes nodes) {
+  private static String idMismatchMessage(BareNodes nodes) {
     return nodes.isAtLeast("4.4")
         ? "`node.id` and `broker.id` must be set to the same value"
         : "You must set `node.id` to the same value as `broker.id`";
@@ -101,7 +101,7 @@ public class StartConsequences {
       assertEquals(
           0,
           nodes
-              .node(0, nameless.with("broker.id", "0"))
+              .createNode(0, nameless.with("broker.id", "0"))
               .tryFormat(BareNodes.CLUSTER_ID)
               .exit());
       assertStartFails(
@@ -110,7 +110,7 @@ public class StartConsequences {
           nodes.isAtLeast("4.0")
               ? "Missing required configuration \"node.id\""
               : "Missing configuration `node.id` which is required");
-      assertStartFails(nodes, validConfig(nodes).with("broker.id", "1"), idsDiffer(nodes));
+      assertStartFails(nodes, validConfig(nodes).with("broker.id", "1"), idMismatchMessage(nodes));
     }
   }
 
@@ -125,7 +125,8 @@ public class StartConsequences {
   void protocolMapDefaultAppliesOnlyWhenUnset(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions derived = validConfig(nodes).without(MAP);
-      assertEquals(0, nodes.node(0, derived).tryFormat(BareNodes.CLUSTER_ID).exit());
+      assertEquals(
+          0, nodes.createNode(0, derived).tryFormat(BareNodes.CLUSTER_ID).exit());
       assertStartFails(
           nodes,
           derived.with(MAP, "PLAINTEXT:PLAINTEXT"),
@@ -150,7 +151,8 @@ public class StartConsequences {
       if (nodes.isAtLeast("4.0")) {
         assertStartFails(nodes, small, "Invalid value 1024 for configuration log.segment.bytes");
       } else {
-        assertEquals(0, nodes.node(0, small).tryFormat(BareNodes.CLUSTER_ID).exit());
+        assertEquals(
+            0, nodes.createNode(0, small).tryFormat(BareNodes.CLUSTER_ID).exit());
       }
     }
   }
@@ -170,7 +172,8 @@ public class StartConsequences {
   @Reproduces("KK3012")
   void brokerIdMustMatchNodeId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      assertStartFails(nodes, validConfig(nodes).and("broker.id=7"), idsDiffer(nodes));
+      assertStartFails(
+          nodes, validConfig(nodes).withLineAppended("broker.id=7"), idMismatchMessage(nodes));
     }
   }
 
@@ -189,7 +192,7 @@ public class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
           nodes,
-          validConfig(nodes).and("queued.max.request.bytes=52428800"),
+          validConfig(nodes).withLineAppended("queued.max.request.bytes=52428800"),
           "queued.max.request.bytes must be larger or equal to socket.request.max.bytes");
     }
   }
@@ -198,7 +201,8 @@ public class StartConsequences {
   void tieredStorageNeedsItsClass(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode.ProcessResult ended = nodes
-          .node(0, validConfig(nodes).and("remote.log.storage.system.enable=true"))
+          .createNode(
+              0, validConfig(nodes).withLineAppended("remote.log.storage.system.enable=true"))
           .format()
           .start()
           .awaitExit();
@@ -210,16 +214,18 @@ public class StartConsequences {
   void inconsistentTieredStorageSettingsFailAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions tiered = validConfig(nodes)
-          .and("remote.log.storage.system.enable=true")
-          .and("remote.log.storage.manager.class.name=com.example.Segments");
-      nodes.node(0, tiered).format();
+          .withLineAppended("remote.log.storage.system.enable=true")
+          .withLineAppended("remote.log.storage.manager.class.name=com.example.Segments");
+      nodes.createNode(0, tiered).format();
       assertStartFails(
           nodes,
-          tiered.and("remote.log.metadata.manager.listener.name=CONTROLLER"),
+          tiered.withLineAppended("remote.log.metadata.manager.listener.name=CONTROLLER"),
           "Should be set as a listener name within valid broker listener name list");
       assertStartFails(
           nodes,
-          tiered.and("log.retention.bytes=4000").and("log.local.retention.bytes=5000"),
+          tiered
+              .withLineAppended("log.retention.bytes=4000")
+              .withLineAppended("log.local.retention.bytes=5000"),
           "Value must not be more than retention.bytes property value: 4000");
     }
   }
@@ -234,7 +240,7 @@ public class StartConsequences {
           .with("inter.broker.listener.name", "PLAINTEXT")
           .with("sasl.enabled.mechanisms", "PLAIN")
           .with("sasl.mechanism.inter.broker.protocol", "PLAIN");
-      nodes.node(0, sasl).format();
+      nodes.createNode(0, sasl).format();
       assertStartFails(
           nodes,
           sasl.with("sasl.jaas.config", module + ";"),
@@ -289,7 +295,7 @@ public class StartConsequences {
   @Reproduces("KK6003")
   void lostAndFoundStopsTheBroker(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, validConfig(nodes)).format();
+      BareNode node = nodes.createNode(0, validConfig(nodes)).format();
       Files.createDirectory(node.disk().resolve("lost+found"));
       BareNode.ProcessResult ended = node.start().awaitExit();
       assertTrue(ended.exit() != 0);
@@ -303,7 +309,7 @@ public class StartConsequences {
   void logCleanerBufferMustFitInHeap(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes
-          .node(0, validConfig(nodes).without("log.cleaner.dedupe.buffer.size"))
+          .createNode(0, validConfig(nodes).without("log.cleaner.dedupe.buffer.size"))
           .format();
       BareNode.ProcessResult ended = node.start("-Xmx128m").awaitExit();
       assertTrue(ended.failedWith("java.lang.OutOfMemoryError: Java heap space"), ended::toString);
@@ -325,18 +331,18 @@ public class StartConsequences {
   void brokerMustNotBeAVoter(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertStartFails(
-          nodes, nodes.broker(0, 0, 1, 2), "must not be included in the set of voters");
+          nodes, nodes.brokerConfig(0, 0, 1, 2), "must not be included in the set of voters");
     }
   }
 
   @Reproduces("KK2111")
   void anyClusterIdIsAcceptedEvenEmpty(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, validConfig(nodes));
+      BareNode node = nodes.createNode(0, validConfig(nodes));
       for (String id : List.of("", "my-cluster")) {
         assertEquals(0, node.tryFormat(id).exit());
         node.startAndAwaitClientPort();
-        assertEquals(id, nodes.client(0).clusterId());
+        assertEquals(id, nodes.startClient(0).clusterId());
         node.kill().loseDisk();
       }
     }
@@ -345,7 +351,7 @@ public class StartConsequences {
   @Reproduces("KK2112")
   void formattedDiskRejectsDifferentClusterId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, validConfig(nodes)).format();
+      BareNode node = nodes.createNode(0, validConfig(nodes)).format();
       assertEquals(0, node.tryFormat(BareNodes.CLUSTER_ID, "--ignore-formatted").exit());
       BareNode.ProcessResult other = node.tryFormat("MkU3OEVBNTcwNTJENDM2Qg", "--ignore-formatted");
       assertTrue(other.failedWith("MkU3OEVBNTcwNTJENDM2Qg"), other::toString);
@@ -358,11 +364,11 @@ public class StartConsequences {
       BareOptions dynamic = validConfig(nodes)
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:9093");
-      BareNode.ProcessResult noWord = nodes.node(0, dynamic).tryFormat(BareNodes.CLUSTER_ID);
+      BareNode.ProcessResult noWord = nodes.createNode(0, dynamic).tryFormat(BareNodes.CLUSTER_ID);
       assertTrue(noWord.failedWith("--no-initial-controllers"), noWord::toString);
       BareOptions both =
           validConfig(nodes).with("controller.quorum.bootstrap.servers", "kafka-0:9093");
-      BareNode node = nodes.node(0, both);
+      BareNode node = nodes.createNode(0, both);
       BareNode.ProcessResult word = node.tryFormat(BareNodes.CLUSTER_ID, "--standalone");
       assertTrue(word.failedWith("controller.quorum.voters"), word::toString);
       assertFalse(Files.exists(node.disk().resolve("meta.properties")));
@@ -375,11 +381,11 @@ public class StartConsequences {
   @Reproduces("KK2120")
   void twoProcessesCannotShareDisk(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode first = nodes.node(0, validConfig(nodes)).format().startAndAwaitClientPort();
+      BareNode first = nodes.createNode(0, validConfig(nodes)).format().startAndAwaitClientPort();
       BareOptions twin = validConfig(nodes)
           .with(
               "listeners", nodes.listener("PLAINTEXT", 1) + "," + nodes.listener("CONTROLLER", 1));
-      BareNode.ProcessResult ended = nodes.node(1, twin).start().awaitExit();
+      BareNode.ProcessResult ended = nodes.createNode(1, twin).start().awaitExit();
       // The broker locks the directory only after the controller has written to its log. Which
       // process fails as a result varies between runs.
       assertTrue(ended.exit() != 0, ended::toString);
@@ -396,7 +402,7 @@ public class StartConsequences {
   void zooKeeperAuthorizerFailsAtStartup(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes
-          .node(
+          .createNode(
               0,
               validConfig(nodes)
                   .with("authorizer.class.name", "kafka.security.authorizer.AclAuthorizer"))

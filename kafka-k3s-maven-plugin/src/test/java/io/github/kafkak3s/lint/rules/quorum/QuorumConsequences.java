@@ -33,9 +33,9 @@ public class QuorumConsequences {
     String voters = "1@kafka-0:9093,2@kafka-1:9093,3@kafka-2:9093";
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> all = List.of(
-          nodes.node(0, withIdOne(nodes, 0, voters)).format(),
-          nodes.node(1, withIdOne(nodes, 1, voters)).format(),
-          nodes.node(2, withIdOne(nodes, 2, voters)).format());
+          nodes.createNode(0, configWithNodeIdOne(nodes, 0, voters)).format(),
+          nodes.createNode(1, configWithNodeIdOne(nodes, 1, voters)).format(),
+          nodes.createNode(2, configWithNodeIdOne(nodes, 2, voters)).format());
       for (BareNode node : all) {
         node.start();
       }
@@ -46,41 +46,46 @@ public class QuorumConsequences {
     }
   }
 
-  private static BareOptions withIdOne(BareNodes nodes, int number, String voters) {
-    return BareNodes.withShortRegistrationTimeout(
-        nodes.combined(number).with("node.id", "1").with("controller.quorum.voters", voters));
+  private static BareOptions configWithNodeIdOne(BareNodes nodes, int number, String voters) {
+    return BareNodes.withShortRegistrationTimeout(nodes
+        .combinedNodeConfig(number)
+        .with("node.id", "1")
+        .with("controller.quorum.voters", voters));
   }
 
   @Reproduces("KK2102")
   void lastEntryWinsForDuplicateVoterId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
-          .node(
+          .createNode(
               0,
               nodes
-                  .combined(0)
+                  .combinedNodeConfig(0)
                   .with("controller.quorum.voters", "0@kafka-1:9093,0@kafka-2:9093,0@kafka-0:9093"))
           .format()
           .startAndAwaitClientPort();
-      assertEquals(Set.of(0), nodes.client(0).awaitQuorum(1, 1).voters());
+      assertEquals(Set.of(0), nodes.startClient(0).awaitQuorum(1, 1).voters());
     }
   }
 
   @Reproduces("KK2103")
   void newEmptyVotersOutvoteExistingVoter(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode old = nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
-      LabClient before = nodes.client(0);
+      BareNode old =
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0)).format().startAndAwaitClientPort();
+      LabClient before = nodes.startClient(0);
       before.createTopic("orders", 1, 1);
       before.awaitQuorum(1, 1);
       old.kill();
-      BareNode second = nodes.node(1, nodes.combined(1, 0, 1, 2)).format().start();
-      BareNode third = nodes.node(2, nodes.combined(2, 0, 1, 2)).format().start();
+      BareNode second =
+          nodes.createNode(1, nodes.combinedNodeConfig(1, 0, 1, 2)).format().start();
+      BareNode third =
+          nodes.createNode(2, nodes.combinedNodeConfig(2, 0, 1, 2)).format().start();
       second.awaitPort(BareNodes.CLIENT_PORT);
       third.awaitPort(BareNodes.CLIENT_PORT);
       assertContains(
-          "UnknownTopicOrPartition", nodes.client(1, 2).expectFailure("reach", "orders"));
-      old.configure(nodes.combined(0, 0, 1, 2)).start();
+          "UnknownTopicOrPartition", nodes.startClient(1, 2).expectFailure("reach", "orders"));
+      old.configure(nodes.combinedNodeConfig(0, 0, 1, 2)).start();
       // Either a new controller exits because its log conflicts with the old node's log, or the old
       // node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
@@ -89,7 +94,7 @@ public class QuorumConsequences {
         second.awaitExit();
       } else {
         assertContains(
-            "UnknownTopicOrPartition", nodes.client(0, 1, 2).expectFailure("reach", "orders"));
+            "UnknownTopicOrPartition", nodes.startClient(0, 1, 2).expectFailure("reach", "orders"));
       }
     }
   }
@@ -97,11 +102,13 @@ public class QuorumConsequences {
   @Reproduces("KK2106")
   void twoVotersDoNotSurviveTheLossOfOne(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode first = nodes.node(0, nodes.combined(0, 0, 1)).format().start();
-      BareNode second = nodes.node(1, nodes.combined(1, 0, 1)).format().start();
+      BareNode first =
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0, 1)).format().start();
+      BareNode second =
+          nodes.createNode(1, nodes.combinedNodeConfig(1, 0, 1)).format().start();
       first.awaitPort(BareNodes.CLIENT_PORT);
       second.awaitPort(BareNodes.CLIENT_PORT);
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("before", 1, 1);
       second.kill();
       assertContains("TimeoutException", client.expectFailure("create-as", "after", "1", "1"));
@@ -112,7 +119,7 @@ public class QuorumConsequences {
   void brokerExitsWithoutControllers(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       assertExitsWithoutServing(nodes
-          .node(0, BareNodes.withShortRegistrationTimeout(nodes.broker(0, 1)))
+          .createNode(0, BareNodes.withShortRegistrationTimeout(nodes.brokerConfig(0, 1)))
           .format()
           .start());
     }
@@ -121,10 +128,10 @@ public class QuorumConsequences {
   @Reproduces("KK2113")
   void dynamicQuorumWithoutInitialVoterElectsNoLeader(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions dynamic = BareNodes.withShortRegistrationTimeout(nodes.combined(0, 0))
+      BareOptions dynamic = BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(0, 0))
           .without("controller.quorum.voters")
           .with("controller.quorum.bootstrap.servers", "kafka-0:" + BareNodes.CONTROLLER_PORT);
-      BareNode node = nodes.node(0, dynamic);
+      BareNode node = nodes.createNode(0, dynamic);
       BareNode.ProcessResult format =
           node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
       assertEquals(0, format.exit(), format::toString);
@@ -138,7 +145,8 @@ public class QuorumConsequences {
   void firstOfThreeVotersIsNeverReadyAlone(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode first = nodes
-          .node(0, BareNodes.withShortRegistrationTimeout(nodes.combined(0, 0, 1, 2)))
+          .createNode(
+              0, BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(0, 0, 1, 2)))
           .format()
           .start();
       first.awaitPort(BareNodes.CONTROLLER_PORT);
@@ -150,8 +158,10 @@ public class QuorumConsequences {
   @Reproduces("KK7001")
   void clientPortOpensOnlyAfterQuorumForms(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode second = nodes.node(1, nodes.combined(1, 0, 1, 2)).format();
-      BareNode first = nodes.node(0, nodes.combined(0, 0, 1, 2)).format().start();
+      BareNode second =
+          nodes.createNode(1, nodes.combinedNodeConfig(1, 0, 1, 2)).format();
+      BareNode first =
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0, 1, 2)).format().start();
       first.awaitPort(BareNodes.CONTROLLER_PORT);
       assertFalse(first.acceptsConnections(BareNodes.CLIENT_PORT));
       second.start();
@@ -162,21 +172,22 @@ public class QuorumConsequences {
   @Reproduces("KK2108")
   void isrCannotShrinkWithoutController(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode controller = nodes.node(2, nodes.controller(2, 2)).format().start();
+      BareNode controller =
+          nodes.createNode(2, nodes.controllerConfig(2, 2)).format().start();
       List<BareNode> brokers = List.of(
-          nodes.node(0, nodes.broker(0, 2)).format().start(),
-          nodes.node(1, nodes.broker(1, 2)).format().start());
+          nodes.createNode(0, nodes.brokerConfig(0, 2)).format().start(),
+          nodes.createNode(1, nodes.brokerConfig(1, 2)).format().start());
       for (BareNode broker : brokers) {
         broker.awaitPort(BareNodes.CLIENT_PORT);
       }
-      LabClient client = nodes.client(0, 1);
+      LabClient client = nodes.startClient(0, 1);
       client.createTopic("orders", 1, 2, "min.insync.replicas=1");
       assertEquals(5, client.produce("orders", 5));
       int leader = client.partitions("orders").get(0).leader();
       controller.kill();
       assertContains("TimeoutException", client.expectFailure("create-as", "others", "1", "1"));
       // An idempotent producer would block, because producer IDs come from the controller.
-      client.with("enable.idempotence=false");
+      client.setConfigs("enable.idempotence=false");
       assertEquals(5, client.produce("orders", 5));
       brokers.get(1 - leader).kill();
       assertContains("TimeoutException", client.expectFailure("produce", "orders", "1"));
@@ -187,26 +198,31 @@ public class QuorumConsequences {
   void votersListMakesQuorumStatic(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
-          .node(0, nodes.combined(0, 0).with("controller.quorum.bootstrap.servers", "kafka-0:9093"))
+          .createNode(
+              0,
+              nodes
+                  .combinedNodeConfig(0, 0)
+                  .with("controller.quorum.bootstrap.servers", "kafka-0:9093"))
           .format()
           .startAndAwaitClientPort();
       assertContains(
           "UnsupportedVersionException",
-          nodes.client(0).expectFailure("add-voter", "1", "kafka-1"));
+          nodes.startClient(0).expectFailure("add-voter", "1", "kafka-1"));
     }
   }
 
   @Reproduces("KK2110")
   void differentVoterListsElectTwoLeaders(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode alone = nodes.node(0, nodes.combined(0, 0)).format().startAndAwaitClientPort();
-      nodes.node(1, nodes.combined(1, 0, 1, 2)).format().startAndAwaitClientPort();
-      nodes.node(2, nodes.combined(2, 0, 1, 2)).format().startAndAwaitClientPort();
-      LabClient.Quorum quorum = nodes.client(0, 1, 2).awaitQuorum(1, 3);
+      BareNode alone =
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0)).format().startAndAwaitClientPort();
+      nodes.createNode(1, nodes.combinedNodeConfig(1, 0, 1, 2)).format().startAndAwaitClientPort();
+      nodes.createNode(2, nodes.combinedNodeConfig(2, 0, 1, 2)).format().startAndAwaitClientPort();
+      LabClient.Quorum quorum = nodes.startClient(0, 1, 2).awaitQuorum(1, 3);
       assertEquals(new LabClient.Quorum(0, Set.of(0), Set.of(1, 2)), quorum);
       alone.kill();
-      LabClient others = nodes.client(1, 2);
-      others.with("default.api.timeout.ms=60000");
+      LabClient others = nodes.startClient(1, 2);
+      others.setConfigs("default.api.timeout.ms=60000");
       others.createTopic("orders", 1, 1);
       alone.start().awaitLog("Completed transition to Leader");
       others.createTopic("more", 1, 1);
@@ -218,10 +234,10 @@ public class QuorumConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       for (int id = 0; id < 2; id++) {
         nodes
-            .node(
+            .createNode(
                 id,
                 nodes
-                    .combined(id, 0, 1)
+                    .combinedNodeConfig(id, 0, 1)
                     .without("controller.quorum.voters")
                     .with("controller.quorum.bootstrap.servers", "kafka-0:9093,kafka-1:9093"))
             .format("--standalone")
@@ -229,7 +245,7 @@ public class QuorumConsequences {
       }
       for (int id = 0; id < 2; id++) {
         LabClient.Quorum own = new LabClient.Quorum(id, Set.of(id), Set.of());
-        assertEquals(own, nodes.client(id).awaitQuorum(1, 1));
+        assertEquals(own, nodes.startClient(id).awaitQuorum(1, 1));
       }
     }
   }
@@ -237,10 +253,10 @@ public class QuorumConsequences {
   @Reproduces({"KK2110", "KK2112"})
   void nodeWithDifferentClusterIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode stranger = nodes.node(0, nodes.controller(0, 0, 1));
+      BareNode stranger = nodes.createNode(0, nodes.controllerConfig(0, 0, 1));
       assertEquals(0, stranger.tryFormat(OTHER_CLUSTER).exit());
       BareNode other = nodes
-          .node(1, BareNodes.withShortRegistrationTimeout(nodes.combined(1, 0, 1)))
+          .createNode(1, BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(1, 0, 1)))
           .format()
           .start();
       stranger.start().awaitPort(BareNodes.CONTROLLER_PORT);
@@ -253,10 +269,12 @@ public class QuorumConsequences {
   @Reproduces({"KK2101", "KK2115"})
   void brokerWithDuplicateIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(2, nodes.controller(2, 2)).format().start();
-      nodes.node(0, nodes.broker(0, 2)).format().startAndAwaitClientPort();
-      BareNode twin =
-          nodes.node(1, nodes.broker(1, 2).with("node.id", "0")).format().start();
+      nodes.createNode(2, nodes.controllerConfig(2, 2)).format().start();
+      nodes.createNode(0, nodes.brokerConfig(0, 2)).format().startAndAwaitClientPort();
+      BareNode twin = nodes
+          .createNode(1, nodes.brokerConfig(1, 2).with("node.id", "0"))
+          .format()
+          .start();
       twin.awaitLog("DUPLICATE_BROKER_REGISTRATION");
       assertFalse(twin.acceptsConnections(BareNodes.CLIENT_PORT));
     }
@@ -266,13 +284,13 @@ public class QuorumConsequences {
   void majorityOfEmptyDisksErasesSurvivingMetadata(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> all = List.of(
-          nodes.node(0, nodes.combined(0, 0, 1, 2)).format().start(),
-          nodes.node(1, nodes.combined(1, 0, 1, 2)).format().start(),
-          nodes.node(2, nodes.combined(2, 0, 1, 2)).format().start());
+          nodes.createNode(0, nodes.combinedNodeConfig(0, 0, 1, 2)).format().start(),
+          nodes.createNode(1, nodes.combinedNodeConfig(1, 0, 1, 2)).format().start(),
+          nodes.createNode(2, nodes.combinedNodeConfig(2, 0, 1, 2)).format().start());
       for (BareNode node : all) {
         node.awaitPort(BareNodes.CLIENT_PORT);
       }
-      LabClient before = nodes.client(0, 1, 2);
+      LabClient before = nodes.startClient(0, 1, 2);
       before.createTopic("orders", 1, 3, "min.insync.replicas=2");
       assertEquals(5, before.produce("orders", 5));
       all.forEach(BareNode::kill);
@@ -292,7 +310,7 @@ public class QuorumConsequences {
       }
       all.get(0).start().awaitLog("Truncated to offset");
       assertContains(
-          "UnknownTopicOrPartition", nodes.client(1, 2).expectFailure("reach", "orders"));
+          "UnknownTopicOrPartition", nodes.startClient(1, 2).expectFailure("reach", "orders"));
     }
   }
 }

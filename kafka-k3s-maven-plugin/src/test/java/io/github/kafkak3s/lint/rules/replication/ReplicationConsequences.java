@@ -22,30 +22,42 @@ public class ReplicationConsequences {
   }
 
   /** Starts two brokers and a controller (node 2), all with the given extra config lines. */
-  private static List<BareNode> twoBrokers(BareNodes nodes, String... lines) throws Exception {
-    nodes.node(2, more(nodes.controller(2, 2), lines)).format().start();
+  private static List<BareNode> startTwoBrokers(BareNodes nodes, String... lines) throws Exception {
+    nodes
+        .createNode(2, withExtraLines(nodes.controllerConfig(2, 2), lines))
+        .format()
+        .start();
     List<BareNode> brokers = List.of(
-        nodes.node(0, more(nodes.broker(0, 2), lines)).format().start(),
-        nodes.node(1, more(nodes.broker(1, 2), lines)).format().start());
+        nodes
+            .createNode(0, withExtraLines(nodes.brokerConfig(0, 2), lines))
+            .format()
+            .start(),
+        nodes
+            .createNode(1, withExtraLines(nodes.brokerConfig(1, 2), lines))
+            .format()
+            .start());
     for (BareNode broker : brokers) {
       broker.awaitPort(BareNodes.CLIENT_PORT);
     }
     return brokers;
   }
 
-  private static BareNode oneNode(BareNodes nodes, String... lines) throws Exception {
-    return nodes.node(0, more(nodes.combined(0, 0), lines)).format().startAndAwaitClientPort();
+  private static BareNode startSingleNode(BareNodes nodes, String... lines) throws Exception {
+    return nodes
+        .createNode(0, withExtraLines(nodes.combinedNodeConfig(0, 0), lines))
+        .format()
+        .startAndAwaitClientPort();
   }
 
-  private static BareOptions more(BareOptions options, String... lines) {
+  private static BareOptions withExtraLines(BareOptions options, String... lines) {
     BareOptions all = options;
     for (String line : lines) {
-      all = all.and(line);
+      all = all.withLineAppended(line);
     }
     return all;
   }
 
-  private static int follower(LabClient client, String topic) throws Exception {
+  private static int findFollowerId(LabClient client, String topic) throws Exception {
     return 1 - client.partitions(topic).get(0).leader();
   }
 
@@ -66,14 +78,14 @@ public class ReplicationConsequences {
   void minIsrEqualToReplicationFactorStopsWrites(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> brokers =
-          twoBrokers(nodes, "default.replication.factor=2", "min.insync.replicas=2");
-      LabClient client = nodes.client(0, 1);
+          startTwoBrokers(nodes, "default.replication.factor=2", "min.insync.replicas=2");
+      LabClient client = nodes.startClient(0, 1);
       assertEquals(2, client.createTopic("orders").replicationFactor());
       assertEquals(5, client.produce("orders", 5));
-      int follower = follower(client, "orders");
+      int follower = findFollowerId(client, "orders");
       brokers.get(follower).kill();
       awaitIsr(client, "orders", Set.of(1 - follower));
-      client.with("retries=0", "enable.idempotence=false");
+      client.setConfigs("retries=0", "enable.idempotence=false");
       assertContains("NotEnoughReplicasException", client.expectFailure("produce", "orders", "1"));
     }
   }
@@ -81,8 +93,8 @@ public class ReplicationConsequences {
   @Reproduces("KK3502")
   void minIsrIsCappedAtReplicationFactor(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(nodes, "default.replication.factor=1", "min.insync.replicas=2");
-      LabClient client = nodes.client(0);
+      startSingleNode(nodes, "default.replication.factor=1", "min.insync.replicas=2");
+      LabClient client = nodes.startClient(0);
       assertEquals(1, client.createTopic("orders").replicationFactor());
       assertEquals("2", client.topicOptions("orders").get("min.insync.replicas").value());
       assertEquals(5, client.produce("orders", 5));
@@ -92,12 +104,12 @@ public class ReplicationConsequences {
   @Reproduces("KK3503")
   void singleReplicaIsOfflineWhenBrokerIsDown(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> brokers = twoBrokers(nodes);
-      LabClient client = nodes.client(0, 1);
+      List<BareNode> brokers = startTwoBrokers(nodes);
+      LabClient client = nodes.startClient(0, 1);
       assertEquals(1, client.createTopic("orders").replicationFactor());
       int leader = client.partitions("orders").get(0).leader();
       brokers.get(leader).kill();
-      LabClient other = nodes.client(1 - leader);
+      LabClient other = nodes.startClient(1 - leader);
       assertContains("TimeoutException", other.expectFailure("produce", "orders", "1"));
       assertEquals(-1, other.partitions("orders").get(0).leader());
     }
@@ -106,11 +118,11 @@ public class ReplicationConsequences {
   @Reproduces("KK3504")
   void defaultMinIsrAcknowledgesSingleReplica(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> brokers = twoBrokers(nodes, "default.replication.factor=2");
-      LabClient client = nodes.client(0, 1);
+      List<BareNode> brokers = startTwoBrokers(nodes, "default.replication.factor=2");
+      LabClient client = nodes.startClient(0, 1);
       client.createTopic("orders");
       assertEquals(5, client.produce("orders", 5));
-      int follower = follower(client, "orders");
+      int follower = findFollowerId(client, "orders");
       brokers.get(follower).kill();
       awaitIsr(client, "orders", Set.of(1 - follower));
       assertEquals(5, client.produce("orders", 5));
@@ -120,15 +132,15 @@ public class ReplicationConsequences {
   @Reproduces("KK3505")
   void transactionsStopAfterOneBrokerFailure(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> brokers = twoBrokers(
+      List<BareNode> brokers = startTwoBrokers(
           nodes,
           "default.replication.factor=2",
           "offsets.topic.replication.factor=2",
           "transaction.state.log.replication.factor=2");
-      LabClient client = nodes.client(0, 1);
+      LabClient client = nodes.startClient(0, 1);
       client.createTopic("orders");
       assertEquals(5, client.produceInTransaction("orders", 5));
-      int follower = follower(client, "__transaction_state");
+      int follower = findFollowerId(client, "__transaction_state");
       brokers.get(follower).kill();
       awaitIsr(client, "__transaction_state", Set.of(1 - follower));
       assertEquals(5, client.produce("orders", 5));
@@ -139,19 +151,19 @@ public class ReplicationConsequences {
   @Reproduces("KK3506")
   void controllerConfigDeterminesTopicDefaults(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(2, nodes.controller(2, 2)).format().start();
+      nodes.createNode(2, nodes.controllerConfig(2, 2)).format().start();
       for (int broker = 0; broker < 2; broker++) {
         nodes
-            .node(
+            .createNode(
                 broker,
                 nodes
-                    .broker(broker, 2)
+                    .brokerConfig(broker, 2)
                     .with("default.replication.factor", "2")
                     .with("min.insync.replicas", "2"))
             .format()
             .start();
       }
-      LabClient client = nodes.client(0, 1);
+      LabClient client = nodes.startClient(0, 1);
       client.awaitQuorum(1, 2);
       assertEquals(1, client.createTopic("requested").replicationFactor());
       client.produce("used", 1);
@@ -165,12 +177,12 @@ public class ReplicationConsequences {
   @Reproduces(value = "KK3507", from = "4.1")
   void minIsrFromFirstStartPersists(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = oneNode(nodes, "min.insync.replicas=2");
-      nodes.client(0).createTopic("orders", 1, 1);
+      BareNode node = startSingleNode(nodes, "min.insync.replicas=2");
+      nodes.startClient(0).createTopic("orders", 1, 1);
       node.kill()
           .configure(node.options().with("min.insync.replicas", "1"))
           .startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       LabClient.Option option = client.topicOptions("orders").get("min.insync.replicas");
       assertEquals(new LabClient.Option("2", "DYNAMIC_DEFAULT_BROKER_CONFIG"), option);
       assertContains(
@@ -182,15 +194,15 @@ public class ReplicationConsequences {
   @Reproduces("KK3014")
   void uncleanElectionLosesAcknowledgedRecords(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<BareNode> brokers = twoBrokers(
+      List<BareNode> brokers = startTwoBrokers(
           nodes,
           "default.replication.factor=2",
           "offsets.topic.replication.factor=2",
           "unclean.leader.election.enable=true");
-      LabClient client = nodes.client(0, 1);
+      LabClient client = nodes.startClient(0, 1);
       client.createTopic("orders");
       client.produce("orders", 5);
-      int stale = follower(client, "orders");
+      int stale = findFollowerId(client, "orders");
       brokers.get(stale).kill();
       awaitIsr(client, "orders", Set.of(1 - stale));
       assertEquals(10, client.produce("orders", 10));
@@ -207,8 +219,8 @@ public class ReplicationConsequences {
   @Reproduces("KK3006")
   void replicationFactorAboveBrokerCountFails(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = oneNode(nodes, "default.replication.factor=3");
-      LabClient client = nodes.client(0);
+      BareNode node = startSingleNode(nodes, "default.replication.factor=3");
+      LabClient client = nodes.startClient(0);
       client.setTimeoutSeconds(5);
       assertContains("InvalidReplicationFactorException", client.expectFailure("create", "orders"));
       client.createTopic("small", 1, 1);
@@ -222,8 +234,8 @@ public class ReplicationConsequences {
   @Reproduces("KK3007")
   void produceFailsWithoutTopicAutoCreation(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(nodes, "auto.create.topics.enable=false");
-      LabClient client = nodes.client(0);
+      startSingleNode(nodes, "auto.create.topics.enable=false");
+      LabClient client = nodes.startClient(0);
       assertContains("UnknownTopicOrPartitionException", client.expectFailure("reach", "orders"));
       assertContains("not present in metadata", client.expectFailure("produce", "orders", "1"));
       assertContains("UnknownTopicOrPartitionException", client.expectFailure("reach", "orders"));
@@ -233,14 +245,14 @@ public class ReplicationConsequences {
   @Reproduces({"KK3008", "KK3011", "KK3012"})
   void misspelledMisplacedAndOverriddenLinesAreIgnored(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(
+      startSingleNode(
           nodes,
           "min.insync.replica=2",
           "retention.ms=3600000",
           "log.dir=/nowhere",
           "num.partitions=12",
           "num.partitions=3");
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       assertEquals(3, client.createTopic("orders").partitions());
       var topic = client.topicOptions("orders");
       assertEquals("1", topic.get("min.insync.replicas").value());
@@ -251,14 +263,14 @@ public class ReplicationConsequences {
   @Reproduces(value = "KK3010", from = "4.0")
   void removedOptionsAreIgnored(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(
+      startSingleNode(
           nodes,
           "inter.broker.protocol.version=3.9",
           "log.message.timestamp.difference.max.ms=3600000");
       assertEquals(
           Long.toString(Long.MAX_VALUE),
           nodes
-              .client(0)
+              .startClient(0)
               .brokerOptions(0)
               .get("log.message.timestamp.before.max.ms")
               .value());
@@ -268,8 +280,8 @@ public class ReplicationConsequences {
   @Reproduces("KK3013")
   void firstProducerAutoCreatesTopicWithDefaults(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(nodes);
-      LabClient client = nodes.client(0);
+      startSingleNode(nodes);
+      LabClient client = nodes.startClient(0);
       client.produce("orders", 1);
       assertEquals(new LabClient.Topic(1, 1), client.describeTopic("orders"));
       assertContains(
@@ -281,8 +293,8 @@ public class ReplicationConsequences {
   void oversizedRequestClosesConnection(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node =
-          oneNode(nodes, "socket.request.max.bytes=100000", "message.max.bytes=1000000");
-      LabClient client = nodes.client(0);
+          startSingleNode(nodes, "socket.request.max.bytes=100000", "message.max.bytes=1000000");
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       assertContains("TimeoutException", client.expectFailure("produce-large", "orders", "200000"));
       assertContains("InvalidReceiveException", node.log());
@@ -292,11 +304,11 @@ public class ReplicationConsequences {
   @Reproduces("KK3018")
   void brokerIsFencedWhenSessionIsShorterThanHeartbeat(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode controller =
-          nodes.node(1, nodes.controller(1, 1).with("broker.session.timeout.ms", "1500"));
+      BareNode controller = nodes.createNode(
+          1, nodes.controllerConfig(1, 1).with("broker.session.timeout.ms", "1500"));
       controller.format().start();
       nodes
-          .node(0, nodes.broker(0, 1).with("broker.heartbeat.interval.ms", "4000"))
+          .createNode(0, nodes.brokerConfig(0, 1).with("broker.heartbeat.interval.ms", "4000"))
           .format()
           .start();
       controller.awaitLog("Fencing broker 0");
@@ -306,12 +318,12 @@ public class ReplicationConsequences {
   @Reproduces("KK3018")
   void consumersFailWhenMinSessionTimeoutExceedsMax(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      oneNode(
+      startSingleNode(
           nodes,
           "offsets.topic.replication.factor=1",
           "group.min.session.timeout.ms=60000",
           "group.max.session.timeout.ms=50000");
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       assertContains(
           "InvalidSessionTimeoutException",
@@ -323,26 +335,29 @@ public class ReplicationConsequences {
   void withoutRacksSomeReplicasShareAZone(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       // Brokers 1 and 2 represent one zone, but have no broker.rack.
-      assertTrue(placed(nodes, "", "", "").contains(Set.of(1, 2)), "no partition on 1 and 2 alone");
+      assertTrue(
+          createTopicAndGetPlacement(nodes, "", "", "").contains(Set.of(1, 2)),
+          "no partition on 1 and 2 alone");
     }
   }
 
   @Reproduces("KK3510")
   void brokerOfTheSmallRackHoldsEveryPartition(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      List<Set<Integer>> placed = placed(nodes, "a", "b", "b");
+      List<Set<Integer>> placed = createTopicAndGetPlacement(nodes, "a", "b", "b");
       assertEquals(12, placed.stream().filter(each -> each.contains(0)).count());
       assertTrue(placed.stream().filter(each -> each.contains(1)).count() < 12);
     }
   }
 
   /** Returns the placement of 12 two-replica partitions on three brokers with the given racks. */
-  private static List<Set<Integer>> placed(BareNodes nodes, String... racks) throws Exception {
+  private static List<Set<Integer>> createTopicAndGetPlacement(BareNodes nodes, String... racks)
+      throws Exception {
     List<BareNode> all = new ArrayList<>();
     for (int id = 0; id < 3; id++) {
-      BareOptions options = nodes.combined(id, 0, 1, 2);
+      BareOptions options = nodes.combinedNodeConfig(id, 0, 1, 2);
       all.add(nodes
-          .node(id, racks[id].isEmpty() ? options : options.with("broker.rack", racks[id]))
+          .createNode(id, racks[id].isEmpty() ? options : options.with("broker.rack", racks[id]))
           .format());
     }
     for (BareNode node : all) {
@@ -351,7 +366,7 @@ public class ReplicationConsequences {
     for (BareNode node : all) {
       node.awaitPort(BareNodes.CLIENT_PORT);
     }
-    LabClient client = nodes.client(0, 1, 2);
+    LabClient client = nodes.startClient(0, 1, 2);
     client.createTopic("orders", 12, 2);
     return client.partitions("orders").stream()
         .map(LabClient.Partition::replicas)
@@ -361,36 +376,39 @@ public class ReplicationConsequences {
   @Reproduces("KK5002")
   void replicationFailsWithUnresolvableAdvertisedHost(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(2, nodes.controller(2, 2)).format().start();
+      nodes.createNode(2, nodes.controllerConfig(2, 2)).format().start();
       String lag = "replica.lag.time.max.ms";
-      BareNode found =
-          nodes.node(0, nodes.broker(0, 2).with(lag, "3000")).format().start();
+      BareNode found = nodes
+          .createNode(0, nodes.brokerConfig(0, 2).with(lag, "3000"))
+          .format()
+          .start();
       nodes
-          .node(
+          .createNode(
               1,
               nodes
-                  .broker(1, 2)
+                  .brokerConfig(1, 2)
                   .with(lag, "3000")
                   .with("advertised.listeners", "PLAINTEXT://broker:9092"))
           .format()
           .startAndAwaitClientPort();
       found.awaitPort(BareNodes.CLIENT_PORT);
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 2, 2);
       found.awaitLog("java.net.UnknownHostException: broker");
       for (int i = 0; i < 300; i++) {
-        if (ledBy(client, 1).stream().allMatch(each -> each.inSync().equals(Set.of(1)))) {
+        if (partitionsLedBy(client, 1).stream().allMatch(each -> each.inSync().equals(Set.of(1)))) {
           break;
         }
         Thread.sleep(100);
       }
       assertEquals(
           List.of(Set.of(1)),
-          ledBy(client, 1).stream().map(LabClient.Partition::inSync).toList());
+          partitionsLedBy(client, 1).stream().map(LabClient.Partition::inSync).toList());
     }
   }
 
-  private static List<LabClient.Partition> ledBy(LabClient client, int broker) throws Exception {
+  private static List<LabClient.Partition> partitionsLedBy(LabClient client, int broker)
+      throws Exception {
     return client.partitions("orders").stream()
         .filter(each -> each.leader() == broker)
         .toList();
@@ -399,13 +417,14 @@ public class ReplicationConsequences {
   @Reproduces("KK5011")
   void produceFailsWhenBrokersAdvertiseSameAddress(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      nodes.node(2, nodes.controller(2, 2)).format().start();
-      nodes.node(0, nodes.broker(0, 2)).format().startAndAwaitClientPort();
+      nodes.createNode(2, nodes.controllerConfig(2, 2)).format().start();
+      nodes.createNode(0, nodes.brokerConfig(0, 2)).format().startAndAwaitClientPort();
       nodes
-          .node(1, nodes.broker(1, 2).with("advertised.listeners", "PLAINTEXT://kafka-0:9092"))
+          .createNode(
+              1, nodes.brokerConfig(1, 2).with("advertised.listeners", "PLAINTEXT://kafka-0:9092"))
           .format()
           .start();
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.awaitQuorum(1, 2);
       client.createTopic("orders", 2, 1);
       assertContains("Exception", client.expectFailure("produce", "orders", "20"));
@@ -415,8 +434,8 @@ public class ReplicationConsequences {
   @Reproduces("KK7004")
   void killedBrokerRecoversItsLogs(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = oneNode(nodes);
-      nodes.client(0).produce("orders", 5);
+      BareNode node = startSingleNode(nodes);
+      nodes.startClient(0).produce("orders", 5);
       node.stop().startAndAwaitClientPort();
       assertContains("clean shutdown file was found", node.log());
       assertFalse(node.log().contains("no clean shutdown file was found"));

@@ -29,14 +29,14 @@ public class SecurityConsequences {
         () -> "expected: " + text + "\n" + actual.substring(Math.max(0, actual.length() - 4_000)));
   }
 
-  private static BareOptions authorized(BareNodes nodes) {
-    return nodes.combined(0, 0).with("authorizer.class.name", AUTHORIZER);
+  private static BareOptions configWithAuthorizer(BareNodes nodes) {
+    return nodes.combinedNodeConfig(0, 0).with("authorizer.class.name", AUTHORIZER);
   }
 
   @Reproduces("KK8012")
   void nodeExitsWhenNotSuperUser(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode node = nodes.node(0, authorized(nodes)).format().start();
+      BareNode node = nodes.createNode(0, configWithAuthorizer(nodes)).format().start();
       BareNode.ProcessResult ended = node.awaitExit();
       assertTrue(ended.failedWith("CLUSTER_AUTHORIZATION_FAILED"), ended::toString);
     }
@@ -49,7 +49,7 @@ public class SecurityConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode broker = null;
       for (int id = 0; id < 2; id++) {
-        BareOptions options = (id == 0 ? nodes.combined(0, 0) : nodes.broker(1, 0))
+        BareOptions options = (id == 0 ? nodes.combinedNodeConfig(0, 0) : nodes.brokerConfig(1, 0))
             .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
             .with("inter.broker.listener.name", "PLAINTEXT")
             .with("sasl.enabled.mechanisms", "PLAIN")
@@ -57,10 +57,10 @@ public class SecurityConsequences {
             .with(
                 "listener.name.plaintext.plain.sasl.jaas.config",
                 module + "username=\"kafka\" password=\"secret\" user_shop=\"secret\";");
-        broker = nodes.node(id, options).format().startAndAwaitClientPort();
+        broker = nodes.createNode(id, options).format().startAndAwaitClientPort();
       }
-      LabClient client = nodes.client(0, 1);
-      client.with(
+      LabClient client = nodes.startClient(0, 1);
+      client.setConfigs(
           "security.protocol=SASL_PLAINTEXT",
           "sasl.mechanism=PLAIN",
           "sasl.jaas.config=" + module + shop + ";");
@@ -73,10 +73,10 @@ public class SecurityConsequences {
   void anonymousSuperUserPassesEveryAcl(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
-          .node(0, authorized(nodes).with("super.users", "User:ANONYMOUS"))
+          .createNode(0, configWithAuthorizer(nodes).with("super.users", "User:ANONYMOUS"))
           .format()
           .startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       client.restrict("orders", "User:alice");
       assertEquals(5, client.produce("orders", 5));
@@ -87,10 +87,10 @@ public class SecurityConsequences {
   void firstAclDeniesAllOtherUsers(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       nodes
-          .node(0, authorized(nodes).with("allow.everyone.if.no.acl.found", "true"))
+          .createNode(0, configWithAuthorizer(nodes).with("allow.everyone.if.no.acl.found", "true"))
           .format()
           .startAndAwaitClientPort();
-      LabClient client = nodes.client(0);
+      LabClient client = nodes.startClient(0);
       client.createTopic("orders", 1, 1);
       assertEquals(5, client.produce("orders", 5));
       client.restrict("orders", "User:alice");
@@ -103,9 +103,10 @@ public class SecurityConsequences {
     String jaas = "org.apache.kafka.common.security.scram.ScramLoginModule required "
         + "username=\"kafka\" password=\"secret\";";
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareNode first = nodes.node(0, BareNodes.withShortRegistrationTimeout(scram(nodes, 0, jaas)));
-      BareNode second =
-          nodes.node(1, BareNodes.withShortRegistrationTimeout(scram(nodes, 1, jaas)));
+      BareNode first = nodes.createNode(
+          0, BareNodes.withShortRegistrationTimeout(configWithControllerScram(nodes, 0, jaas)));
+      BareNode second = nodes.createNode(
+          1, BareNodes.withShortRegistrationTimeout(configWithControllerScram(nodes, 1, jaas)));
       for (BareNode node : List.of(first, second)) {
         node.format("--add-scram", "SCRAM-SHA-512=[name=kafka,password=secret]").start();
       }
@@ -115,9 +116,9 @@ public class SecurityConsequences {
     }
   }
 
-  private static BareOptions scram(BareNodes nodes, int id, String jaas) {
+  private static BareOptions configWithControllerScram(BareNodes nodes, int id, String jaas) {
     return nodes
-        .combined(id, 0, 1)
+        .combinedNodeConfig(id, 0, 1)
         .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
         .with("sasl.mechanism.controller.protocol", "SCRAM-SHA-512")
         .with("listener.name.controller.sasl.enabled.mechanisms", "SCRAM-SHA-512")
@@ -127,16 +128,16 @@ public class SecurityConsequences {
   @Reproduces("KK8017")
   void anyCertificateNamePassesWithoutHostnameVerification(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      BareOptions checked = tls(nodes, certificate(nodes.root()));
+      BareOptions checked = configWithControllerTls(nodes, createSelfSignedKeyStore(nodes.root()));
       BareNode refused = nodes
-          .node(0, BareNodes.withShortRegistrationTimeout(checked))
+          .createNode(0, BareNodes.withShortRegistrationTimeout(checked))
           .format()
           .start();
       BareNode.ProcessResult ended = refused.awaitExit();
       assertEquals(1, ended.exit());
       assertContains("SSL handshake failed", ended.output());
       nodes
-          .node(0, checked.with("ssl.endpoint.identification.algorithm", ""))
+          .createNode(0, checked.with("ssl.endpoint.identification.algorithm", ""))
           .startAndAwaitClientPort();
     }
   }
@@ -145,11 +146,12 @@ public class SecurityConsequences {
   void nonPkcs8KeyIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions options = nodes
-          .combined(0, 0)
+          .combinedNodeConfig(0, 0)
           .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")
           .with("ssl.keystore.type", "PEM")
-          .with("ssl.keystore.location", olderPem(nodes.root()).toString());
-      BareNode.ProcessResult ended = nodes.node(0, options).format().start().awaitExit();
+          .with("ssl.keystore.location", writeSec1PemFile(nodes.root()).toString());
+      BareNode.ProcessResult ended =
+          nodes.createNode(0, options).format().start().awaitExit();
       assertEquals(1, ended.exit());
       assertContains("Private key could not be loaded", ended.output());
     }
@@ -159,31 +161,31 @@ public class SecurityConsequences {
    * Writes a key in cert-manager's default format ({@code BEGIN EC PRIVATE KEY}) with its
    * certificate.
    */
-  private static Path olderPem(Path directory) throws Exception {
-    KeyStore store = KeyStore.getInstance(certificate(directory).toFile(), SECRET);
+  private static Path writeSec1PemFile(Path directory) throws Exception {
+    KeyStore store = KeyStore.getInstance(createSelfSignedKeyStore(directory).toFile(), SECRET);
     byte[] whole = store.getKey("elsewhere", SECRET).getEncoded();
     // PKCS#8 is a sequence of a version, an algorithm and the SEC 1 key.
-    int algorithm = contentAt(whole, 0) + 3;
-    int older = contentAt(whole, contentAt(whole, algorithm) + whole[algorithm + 1]);
-    String text = pem("EC PRIVATE KEY", Arrays.copyOfRange(whole, older, whole.length))
-        + pem("CERTIFICATE", store.getCertificate("elsewhere").getEncoded());
+    int algorithm = derContentOffset(whole, 0) + 3;
+    int older = derContentOffset(whole, derContentOffset(whole, algorithm) + whole[algorithm + 1]);
+    String text = encodePem("EC PRIVATE KEY", Arrays.copyOfRange(whole, older, whole.length))
+        + encodePem("CERTIFICATE", store.getCertificate("elsewhere").getEncoded());
     return Files.writeString(directory.resolve("elsewhere.pem"), text);
   }
 
   /** Returns the offset of a DER value's content, after its tag and length. */
-  private static int contentAt(byte[] der, int start) {
+  private static int derContentOffset(byte[] der, int start) {
     return der[start + 1] >= 0 ? start + 2 : start + 2 + (der[start + 1] & 0x7F);
   }
 
-  private static String pem(String what, byte[] content) {
+  private static String encodePem(String what, byte[] content) {
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
         .formatted(
             what, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content), what);
   }
 
-  private static BareOptions tls(BareNodes nodes, Path store) {
+  private static BareOptions configWithControllerTls(BareNodes nodes, Path store) {
     return nodes
-        .combined(0, 0)
+        .combinedNodeConfig(0, 0)
         .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL")
         .with("ssl.keystore.type", "PKCS12")
         .with("ssl.keystore.location", store.toString())
@@ -195,7 +197,7 @@ public class SecurityConsequences {
   }
 
   /** Creates a self-signed certificate for a host name outside the cluster. */
-  private static Path certificate(Path directory) throws Exception {
+  private static Path createSelfSignedKeyStore(Path directory) throws Exception {
     Path store = directory.resolve("elsewhere.p12");
     Process keytool = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
