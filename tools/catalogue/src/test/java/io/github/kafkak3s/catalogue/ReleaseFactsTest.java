@@ -48,7 +48,7 @@ class ReleaseFactsTest {
     for (int i = 0; i < all.size(); i++) {
       boolean isGood = i >= oldest && i <= newest;
       String version = all.get(i);
-      assertEquals(isGood, MetadataVersions.problem(release, version).isEmpty(), version);
+      assertEquals(isGood, MetadataVersions.findProblem(release, version).isEmpty(), version);
     }
   }
 
@@ -81,7 +81,7 @@ class ReleaseFactsTest {
         levels.put(feature, level);
       }
     }
-    assertEquals(levels, MetadataVersions.features(release.metadataVersion()));
+    assertEquals(levels, MetadataVersions.featureLevelsOf(release.metadataVersion()));
   }
 
   /**

@@ -64,7 +64,7 @@ class StartChecksTest {
     for (KafkaOption option : catalogue.options(OptionKind.BROKER)) {
       for (Long number : NUMBERS) {
         String text = number.toString();
-        if (!option.isNumber() || EXCLUDED.contains(option.name()) || option.problem(text).isPresent()) {
+        if (!option.isNumber() || EXCLUDED.contains(option.name()) || option.findProblem(text).isPresent()) {
           continue;
         }
         Map<String, String> options = new HashMap<>(VALID_CONFIG);
@@ -83,7 +83,7 @@ class StartChecksTest {
 
   private Optional<Long> number(Map<String, String> options, String name) {
     String text = options.getOrDefault(
-        name, catalogue.broker(name).flatMap(KafkaOption::defaultValue).orElse(""));
+        name, catalogue.findBrokerProperty(name).flatMap(KafkaOption::defaultValue).orElse(""));
     return text.matches("-?[0-9]+") ? Optional.of(Long.parseLong(text)) : Optional.empty();
   }
 

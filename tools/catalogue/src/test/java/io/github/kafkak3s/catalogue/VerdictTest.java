@@ -192,7 +192,7 @@ class VerdictTest {
     for (KafkaOption option : catalogue.options(kind)) {
       ConfigKey key = definition.configKeys().get(option.name());
       for (String text : texts(option)) {
-        Optional<String> ours = option.problem(text);
+        Optional<String> ours = option.findProblem(text);
         boolean kafkaRefuses = refuses(key, text);
         refused += kafkaRefuses ? 1 : 0;
         accepted += kafkaRefuses ? 0 : 1;
