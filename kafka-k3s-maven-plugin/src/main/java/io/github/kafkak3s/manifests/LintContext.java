@@ -17,7 +17,7 @@ import java.util.Set;
  *     {@code other} or {@code none}
  * @param release the Kafka release declared in kafka.yaml
  * @param secrets the Secrets that kafka.yaml declares as existing outside the bundle
- * @param isOurs whether the bundle was compiled from kafka.yaml
+ * @param isGenerated whether the bundle was compiled from kafka.yaml
  * @param guarantees the fault-tolerance guarantees declared in kafka.yaml
  * @param minIsr the {@code min.insync.replicas} in effect on the running cluster, if it differs
  *     from the value in the bundle

@@ -36,7 +36,7 @@ import org.apache.maven.project.MavenProject;
  * kafka.yaml.
  *
  * @param file the absolute path of kafka.yaml
- * @param isNamed whether the user set the file explicitly
+ * @param isFileConfigured whether the user set the file explicitly
  * @param environment the environment to compile, or null for all
  * @param committed the committed bundles in the output directory
  */

@@ -231,7 +231,7 @@ class SeedVariantsTest {
    *
    * @param edits triples of file name, old text and new text; the old text is empty for a new file
    * @param gone the rules whose findings disappear
-   * @param come the new findings, each as rule and severity
+   * @param added the new findings, each as rule and severity
    */
   private record DefectFix(String name, List<String> edits, List<String> gone, List<String> added) {
     DefectFix(String name, String file, String from, String to, String... gone) {

@@ -10,7 +10,7 @@ import java.util.SortedMap;
  * A fuzz input for {@code lint}: manifests and lint settings.
  *
  * @param files the content of each file, keyed by path
- * @param intent the lint context, such as the target nodes
+ * @param context the lint context, such as the target nodes
  * @param settings the rule overrides
  * @param output a number that selects the report format
  * @param baseline the choices for mutating the baseline of the findings; empty to run without a

@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 1d302c75030f0fb93c0e34e9064ca6b3eb7e1c40aadd26f909c708bbedffd0f7
+    kafka-k3s/jar-sha256: 1e7ae25fbfc676f2439c26d890c36af004d1139a7b52caae6e5c4282c094d930
 binaryData:
   node.jar: BASE64

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * The cluster under test and the results of the rehearsal so far.
  *
  * @param limit the rehearsal's deadline, in ms since its start
- * @param claims the predictions recorded so far
+ * @param predictions the predictions recorded so far
  * @param replacements the differences from the manifests that the rehearsal itself introduces
  * @param leftOut descriptions of the features that were not tested
  * @param refusedClients the clients that the brokers must reject

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * The files and directories that a kustomization references.
  *
- * @param taken the included resources: manifest files and directories of other kustomizations
- * @param helping the files that modify objects but define none: patches, replacements, transformers
- *     and configurations
+ * @param included the included resources: manifest files and directories of other kustomizations
+ * @param auxiliary the files that modify objects but define none: patches, replacements,
+ *     transformers and configurations
  * @param data the generator inputs, whose content becomes a ConfigMap or Secret
  */
 public record KustomizeFiles(Set<String> included, Set<String> auxiliary, Set<String> data) {

@@ -328,7 +328,7 @@ public record KafkaNode(
 
   /**
    * Returns whether a listener is definitely advertised with an empty host, so that Kafka uses the
-   * pod's host name. If {@code advertised.listeners} is unset, Kafka advertises {@code listeners}.
+   * pod's host name. If {@code advertised.listeners} is unset, Kafka advertises the bind addresses.
    */
   public boolean advertisesOwnName(NodeListener listener) {
     Optional<NodeOption> advertised = advertisedListenersProperty();

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage behind it.
  *
- * @param fact the config property that sets the directory
+ * @param option the config property that sets the directory
  * @param mount the volume mount that contains the directory, if any
  * @param kind the type of storage
  * @param volume the volume claim template, PVC or volume, if any

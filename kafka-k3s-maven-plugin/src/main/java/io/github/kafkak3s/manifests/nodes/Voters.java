@@ -9,7 +9,8 @@ import java.util.Set;
 /**
  * The quorum voters configured on a node.
  *
- * @param fact the config property that defines the voters, usually {@code controller.quorum.voters}
+ * @param option the config property that defines the voters, usually
+ *     {@code controller.quorum.voters}
  * @param voters the voters, in order
  */
 public record Voters(NodeOption option, List<Voter> voters) {

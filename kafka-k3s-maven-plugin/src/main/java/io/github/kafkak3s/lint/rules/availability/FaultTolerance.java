@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param nodes the controllers or the brokers
  * @param max the largest number of nodes that may be down, at least 1
- * @param why the function that fails if more nodes are down, as shown in messages, such as
+ * @param subject the function that fails if more nodes are down, as shown in messages, such as
  *     {@code the quorum of 3 controllers}
  */
 record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * An init container that waits forever for a port that only its own workload can open.
  *
  * @param container the name of the init container
- * @param address the address it waits for, such as {@code kafka:9092}
+ * @param awaitedAddress the address it waits for, such as {@code kafka:9092}
  * @param place the source location of the waiting command
  */
 record InitDeadlock(String container, String awaitedAddress, Place place) {

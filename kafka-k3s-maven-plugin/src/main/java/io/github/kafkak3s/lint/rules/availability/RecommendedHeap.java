@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param min the smallest heap that Kafka starts with, in MiB
  * @param overhead the JVM's memory outside the heap, in MiB
  * @param buffer the size of the log cleaner's buffer in MiB, or 0 if the node has no log cleaner
- * @param minRest the minimum memory to leave for the page cache and JVM overhead, in MiB
- * @param isOurs whether the manifests are generated, so that the heap is set in kafka.yaml
+ * @param minHeadroom the minimum memory to leave for the page cache and JVM overhead, in MiB
+ * @param isGenerated whether the manifests are generated, so that the heap is set in kafka.yaml
  */
 record RecommendedHeap(
     long min, long overhead, long buffer, long minHeadroom, boolean isGenerated) {

@@ -17,7 +17,7 @@ import java.util.Map;
  * A pod port that Prometheus scrapes, as configured by a Prometheus or VictoriaMetrics operator
  * monitor, or by {@code prometheus.io/} annotations.
  *
- * @param by the message fragment that names the scraper, such as "PodMonitor kafka scrapes"
+ * @param scraper the message fragment that names the scraper, such as "PodMonitor kafka scrapes"
  * @param place the source location of the object that configures the scrape
  * @param workload the scraped workload
  * @param number the port number

@@ -162,7 +162,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
 
   /**
    * Checks a listener that has no advertised host. Without {@code advertised.listeners}, Kafka
-   * advertises the values of {@code listeners}.
+   * advertises the bind addresses.
    */
   private static void checkImplicitAdvertisedHost(
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {

@@ -19,7 +19,7 @@ import java.util.Map;
  * removed or misplaced.
  *
  * @param node the first Kafka node of the workload that sets the property
- * @param fact the property as it is set
+ * @param setting the property as it is set
  * @param status the status of the property in that release
  */
 record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Checks whether the bootstrap server hosts of clients resolve to brokers.
  *
  * @param bundle a complete bundle
- * @param mayHoldMore whether an operator may create additional Services
+ * @param mayHaveMoreServices whether an operator may create additional Services
  */
 record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
   /** The default namespace of KEDA's operator, which connects to the brokers. */

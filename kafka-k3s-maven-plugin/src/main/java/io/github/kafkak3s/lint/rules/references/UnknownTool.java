@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  * {@code kafka-topics.sh}.
  *
  * @param name the name used in the call
- * @param known the tool's name in the image, or an empty string if the image has no Kafka tools
+ * @param nameInImage the tool's name in the image, or an empty string if the image has no Kafka
+ *     tools
  * @param place the source location of the call
  */
 record UnknownTool(String name, String nameInImage, Place place) {

@@ -32,7 +32,7 @@ final class PasswordFinder {
   /**
    * A password found in the text.
    *
-   * @param value the password without quotes
+   * @param readValueAt the password without quotes
    * @param line the 1-based line number
    * @param text the content of that line
    */
