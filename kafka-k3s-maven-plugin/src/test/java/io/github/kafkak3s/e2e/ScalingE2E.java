@@ -101,6 +101,7 @@ class ScalingE2E {
       testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
       testCluster.project().add("rebalance: {throttle: 700Ki}");
       testCluster.deploy();
+      testCluster.awaitRollout();
       Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
       assertTrue(files.liveBytes(FOURTH, "") < share * 0.9, "the move is already complete");
       // A move must not make Argo CD or Flux report the Deployment as unhealthy.
