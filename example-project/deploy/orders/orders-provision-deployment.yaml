@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: 6bb4d256e45f4a5ee8f6eac60f28558a91f86afddf5adb05201e710355566981
+        kafka-k3s/config-sha256: b6e261d8298f89cacaacb9fd1dbcd37b7a05823fbe2b253cd00b48fe7dc23fce
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
@@ -53,6 +53,7 @@ spec:
             - CLASSPATH=/etc/kafka-k3s-program/provision.jar
             - /opt/kafka/bin/kafka-run-class.sh
             - io.github.kafkak3s.provision.Provision
+            - --apply
           args:
             - /etc/kafka-k3s
             - /etc/kafka-k3s/client.properties
@@ -106,6 +107,50 @@ spec:
             capabilities:
               drop:
                 - ALL
+        - name: mover
+          image: docker.io/apache/kafka:4.3.1
+          imagePullPolicy: IfNotPresent
+          command:
+            - /bin/sh
+            - -c
+            - "\"$@\" && exec tail -f /dev/null"
+            - mover
+            - /usr/bin/env
+            - LOG_DIR=/tmp
+            - KAFKA_HEAP_OPTS=-Xmx64m
+            - KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1
+            - CLASSPATH=/etc/kafka-k3s-program/provision.jar
+            - /opt/kafka/bin/kafka-run-class.sh
+            - io.github.kafkak3s.provision.Provision
+            - --move
+          args:
+            - /etc/kafka-k3s
+            - /etc/kafka-k3s/client.properties
+          resources:
+            requests:
+              cpu: 20m
+              memory: 64Mi
+            limits:
+              memory: 256Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: config
+              mountPath: /etc/kafka-k3s
+              readOnly: true
+            - name: program
+              mountPath: /etc/kafka-k3s-program
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+            - name: tls
+              mountPath: /etc/kafka-k3s-tls
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: config
           configMap:
@@ -132,6 +177,10 @@ spec:
                   items:
                     - key: password
                       path: shop
+      dnsConfig:
+        options:
+          - name: ndots
+            value: "2"
   progressDeadlineSeconds: 604800
   strategy:
     type: RollingUpdate

@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: orders
   annotations:
-    kafka-k3s/defaults: "7"
+    kafka-k3s/defaults: "8"
     kafka-k3s/pods: orders-0 orders-1 orders-2
     argocd.argoproj.io/sync-options: PruneLast=true
 spec:
@@ -198,8 +198,12 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
       volumes:
         - name: config
-          configMap:
-            name: orders-config
+          projected:
+            sources:
+              - configMap:
+                  name: orders-config
+              - configMap:
+                  name: orders-node-program
         - name: logs
           emptyDir:
             sizeLimit: 128Mi
