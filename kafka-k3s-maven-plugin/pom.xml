@@ -603,15 +603,16 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-testCompile</id>
+                <id>fuzz-tests</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
                 <configuration>
-                  <compileSourceRoots>
-                    <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
-                    <compileSourceRoot>${project.basedir}/src/fuzz/java</compileSourceRoot>
-                  </compileSourceRoots>
+                  <sources>src/fuzz/java</sources>
                 </configuration>
               </execution>
             </executions>
