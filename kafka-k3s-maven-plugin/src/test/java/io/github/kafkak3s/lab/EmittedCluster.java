@@ -561,9 +561,7 @@ public final class EmittedCluster implements AutoCloseable {
     return machine.directory().resolve(name + "-" + logs + ".log");
   }
 
-  /**
-   * Returns the {@code client.properties} file from a Secret created by the {@code secrets} goal.
-   */
+  /** Returns the {@code client.properties} file from a generated Secret. */
   public Path client(String secret) throws IOException {
     return client(secret, "client.properties");
   }
