@@ -287,7 +287,7 @@ public record KafkaNode(
    */
   public boolean rejectsWildcardController() {
     String tag = container().image().tag().orElse("");
-    // Bitnami never published a 3.9 release after 3.9.0, so its tags "3" and "3.9" also mean Kafka
+    // Bitnami never published a 3.9 release after 3.9.0, so its tags 3 and 3.9 also mean Kafka
     // 3.9.0.
     return tag.matches(
             image() == KafkaImage.CONFLUENT
