@@ -76,8 +76,9 @@ final class Linter {
     for (Finding fault : subject.faults()) {
       findingsOfRule(fault.rule(), byRule).add(objects.locate(fault, "", null));
     }
+    Map<Class<?>, Object> analyses = new HashMap<>();
     for (ListedRule rule : rules) {
-      Reporter reporter = new Reporter(rule, subject);
+      Reporter reporter = new Reporter(rule, subject, analyses);
       rule.check().check(subject.bundle(), reporter);
       if (!reporter.builders().isEmpty()) {
         findingsOfRule(rule.rule(), byRule)

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint;
 
+import java.util.function.Function;
+import java.util.Map;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
@@ -17,11 +19,13 @@ import java.util.Optional;
 public final class Reporter {
   private final ListedRule asked;
   private final LintInput subject;
+  private final Map<Class<?>, Object> analyses;
   private final List<FindingBuilder> builders = new ArrayList<>();
 
   private K8sObject object;
 
-  Reporter(ListedRule asked, LintInput subject) {
+  Reporter(ListedRule asked, LintInput subject, Map<Class<?>, Object> analyses) {
+    this.analyses = analyses;
     this.asked = asked;
     this.subject = subject;
   }
@@ -38,6 +42,11 @@ public final class Reporter {
   /** Returns the bundle being checked. */
   public ManifestModel bundle() {
     return subject.bundle();
+  }
+
+  /** Returns an analysis of the bundle that several rules need. It runs only once per bundle. */
+  public <T> T sharedAnalysis(Class<T> type, Function<ManifestModel, T> analysis) {
+    return type.cast(analyses.computeIfAbsent(type, key -> analysis.apply(bundle())));
   }
 
   /**

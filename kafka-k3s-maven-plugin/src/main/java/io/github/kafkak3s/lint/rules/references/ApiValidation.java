@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint.rules.references;
 
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ConstraintError;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.Quantity;
@@ -28,10 +30,12 @@ public final class ApiValidation implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (K8sObject object : bundle.set().objects()) {
-      FieldValidator.Faults faults = (place, fault, help) ->
-          report(place, fault, help.isEmpty() ? HELP : help, object, reporter);
-      new FieldValidator(object, (node, fault) -> {}, faults).check(TypedValue.of(object));
+    for (ValidatedObject validated : ValidatedObjects.of(reporter)) {
+      K8sObject object = validated.object();
+      for (ConstraintError error : validated.constraintErrors()) {
+        String help = error.help().isEmpty() ? HELP : error.help();
+        report(error.place(), error.message(), help, object, reporter);
+      }
       if (object.is("ConfigMap") && ApiGroups.isBuiltIn(object.group())) {
         checkConfigMap(object, (place, fault) -> report(place, fault, HELP, object, reporter));
       }

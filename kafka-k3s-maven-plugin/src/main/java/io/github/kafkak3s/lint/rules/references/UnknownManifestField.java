@@ -1,5 +1,6 @@
 package io.github.kafkak3s.lint.rules.references;
 
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields.Shape;
@@ -14,8 +15,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 public final class UnknownManifestField implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    for (K8sObject object : bundle.set().objects()) {
-      for (TypedValue value : TypedValue.of(object)) {
+    for (ValidatedObject validated : ValidatedObjects.of(reporter)) {
+      K8sObject object = validated.object();
+      for (TypedValue value : validated.values()) {
         Type type = value.type();
         for (YamlMap.Entry entry : value.node().entriesAt()) {
           if (type.shape() == Shape.OBJECT

@@ -1,5 +1,7 @@
 package io.github.kafkak3s.lint.rules.references;
 
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.SyntaxError;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
@@ -20,9 +22,9 @@ public final class WrongManifestType implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     bundle.set().kustomizations().forEach(each -> checkKustomization(each, reporter));
-    for (K8sObject object : bundle.set().objects()) {
-      List<TypedValue> values = TypedValue.of(object);
-      for (TypedValue value : values) {
+    for (ValidatedObject validated : ValidatedObjects.of(reporter)) {
+      K8sObject object = validated.object();
+      for (TypedValue value : validated.values()) {
         Optional<String> fault = ManifestValues.findTypeError(
             value.name(), value.node(), value.type().shape());
         if (fault.isPresent()) {
@@ -30,9 +32,9 @@ public final class WrongManifestType implements LintRule {
               .help(helpText(value.node(), value.type().shape()));
         }
       }
-      FieldValidator.SyntaxFaults faults =
-          (node, fault) -> report(node, fault, object, reporter).help(CORRECT);
-      new FieldValidator(object, faults, (place, fault, help) -> {}).check(values);
+      for (SyntaxError error : validated.syntaxErrors()) {
+        report(error.node(), error.message(), object, reporter).help(CORRECT);
+      }
     }
   }
 
