@@ -71,6 +71,16 @@ class PlannerTest {
   }
 
   @Test
+  void reportsNewBrokerWithoutRoomForItsShare() {
+    SimulatedCluster cluster = SimulatedCluster.withBrokers(2);
+    cluster.addTopic("orders", 4, 1, 1, 100);
+    cluster.setRoom(1, 99);
+    Plan last = cluster.settle(Set.of(1));
+    assertEquals(Map.of(0, 4), cluster.layout().replicaCounts());
+    assertEquals(Set.of(Obstacle.NO_ROOM_ON_NEW_BROKER), last.obstacles().keySet());
+  }
+
+  @Test
   void lowersReplicationFactorOnlyWithShrinkLine() {
     SimulatedCluster cluster = SimulatedCluster.withRacks("a", "b", "a");
     cluster.add("orders", 0, 1, 2);

@@ -133,8 +133,10 @@ final class ProvisionMoveCases {
 
   private void fillsAddedBroker() throws Exception {
     start(ORDERS, CACHE, "added 3", SLOW).killAfter("move ");
+    start(List.of("--apply"), ORDERS, CACHE, "added 3", SLOW).awaitExit(0);
     assertCacheIsWritableDuringItsCopy();
-    start(ORDERS, CACHE, "added 3").awaitExit(0);
+    // The cap of min.insync.replicas must be removed even from a topic that is not declared.
+    start(ORDERS, "added 3").awaitExit(0);
     assertBalanced();
     assertNoThrottlesOrMarks();
     await(() -> partitions("orders").stream()

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -74,18 +75,22 @@ final class DynamicConfigs {
 
   void set(ConfigResource resource, String name, String value)
       throws ExecutionException, InterruptedException {
-    alter(resource, new AlterConfigOp(new ConfigEntry(name, value), OpType.SET));
+    alter(resource, Map.of(name, value));
   }
 
   void delete(ConfigResource resource, String name)
       throws ExecutionException, InterruptedException {
-    alter(resource, new AlterConfigOp(new ConfigEntry(name, null), OpType.DELETE));
+    alter(resource, Collections.singletonMap(name, null));
   }
 
-  private void alter(ConfigResource resource, AlterConfigOp operation)
+  /** Changes several overrides atomically. A null value deletes the override. */
+  void alter(ConfigResource resource, Map<String, String> overrides)
       throws ExecutionException, InterruptedException {
+    List<AlterConfigOp> operations = new ArrayList<>();
+    overrides.forEach((name, value) -> operations.add(
+        new AlterConfigOp(new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET)));
     try {
-      admin.incrementalAlterConfigs(Map.of(resource, List.of(operation))).all().get();
+      admin.incrementalAlterConfigs(Map.of(resource, operations)).all().get();
     } catch (ExecutionException e) {
       // Ignore the error if the topic has been deleted, because its config no longer matters.
       if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {

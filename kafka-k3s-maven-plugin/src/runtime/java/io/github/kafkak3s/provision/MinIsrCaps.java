@@ -2,13 +2,16 @@ package io.github.kafkak3s.provision;
 
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
+import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Temporarily lowers {@code min.insync.replicas} during a move, so that topics with fewer replicas
@@ -16,45 +19,100 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
  *
  * <p>Kafka caps the minimum at the number of replicas, but counts a new replica as soon as copying
  * starts. Writes with {@code acks=all} would then fail until copying ends, so this class sets the
- * capped value as a topic override during the move. If the mover is killed, the override remains;
- * its value equals the minimum that was in effect before the move.
+ * capped value as a topic override during the move.
+ *
+ * <p>A restarted mover must be able to undo the cap. The request that sets the cap therefore also
+ * saves the original value in the topic's leader throttle list, as the entry
+ * {@code 2147483647:<original>}. The entry throttles nothing, because no partition has that number.
  */
 final class MinIsrCaps {
-  private final Map<String, ConfigEntry> originals = new HashMap<>();
+  private static final String SAVED_PREFIX = Integer.MAX_VALUE + ":";
+
+  /** The original value of a topic that has no override of its own. */
+  private static final String INHERITED = "0";
+
+  private final Map<String, String> declared = new HashMap<>();
+  private final Map<String, String> originals = new TreeMap<>();
+  private final Set<String> topicsWithSavedOriginal = new HashSet<>();
   private final Log log;
 
-  MinIsrCaps(Log log) {
+  MinIsrCaps(DesiredState state, Log log) {
     this.log = log;
-  }
-
-  void set(DynamicConfigs configs, Collection<Partition> moving)
-      throws ExecutionException, InterruptedException {
-    Map<String, Integer> factors = new TreeMap<>();
-    moving.forEach(each -> factors.merge(each.id().topic(), each.replicas().size(), Math::min));
-    for (Map.Entry<String, Integer> factor : factors.entrySet()) {
-      String topic = factor.getKey();
-      ConfigEntry minIsr = configs.effectiveConfigEntry(
-          DynamicConfigs.topicResource(topic), MIN_IN_SYNC_REPLICAS_CONFIG);
-      if (Integer.parseInt(minIsr.value()) > factor.getValue()) {
-        originals.putIfAbsent(topic, minIsr);
-        String cap = factor.getValue().toString();
-        configs.set(DynamicConfigs.topicResource(topic), MIN_IN_SYNC_REPLICAS_CONFIG, cap);
-        log.printOnce(
-            "topic " + topic + ": min.insync.replicas=" + cap + " while its replicas move");
-      }
+    for (DesiredState.Item topic : state.itemsOfKind("topic")) {
+      declared.put(
+          topic.name(), topic.options().getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, INHERITED));
     }
   }
 
-  void restore(DynamicConfigs configs) throws ExecutionException, InterruptedException {
-    for (Map.Entry<String, ConfigEntry> topic : originals.entrySet()) {
-      ConfigEntry original = topic.getValue();
-      if (original.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG) {
-        configs.set(
-            DynamicConfigs.topicResource(topic.getKey()), original.name(), original.value());
-      } else {
-        configs.delete(DynamicConfigs.topicResource(topic.getKey()), original.name());
+  /** Returns whether the config overrides of a topic contain a cap that the mover has set. */
+  static boolean isCapped(Map<String, String> overrides) {
+    return overrides.getOrDefault(Throttles.LEADER_REPLICAS, "").matches(SAVED_PREFIX + "[0-9]+");
+  }
+
+  /** Takes over the caps that an interrupted mover has left behind. */
+  void adopt(Map<ConfigResource, Map<String, String>> topicOverrides) {
+    topicOverrides.forEach((topic, overrides) -> {
+      if (isCapped(overrides)) {
+        originals.put(
+            topic.name(), overrides.get(Throttles.LEADER_REPLICAS).replace(SAVED_PREFIX, ""));
+        topicsWithSavedOriginal.add(topic.name());
       }
+    });
+  }
+
+  boolean areSet() {
+    return !originals.isEmpty();
+  }
+
+  /** Caps the minimum of each topic that is about to get new replicas, if necessary. */
+  void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
+    Map<String, Integer> factors = new TreeMap<>();
+    for (Partition partition : plan.moves().keySet()) {
+      if (!plan.receiversOf(partition).isEmpty()) {
+        factors.merge(partition.id().topic(), partition.replicas().size(), Math::min);
+      }
+    }
+    for (Map.Entry<String, Integer> factor : factors.entrySet()) {
+      cap(configs, factor.getKey(), factor.getValue());
+    }
+  }
+
+  private void cap(DynamicConfigs configs, String topic, int replicas)
+      throws ExecutionException, InterruptedException {
+    ConfigResource resource = DynamicConfigs.topicResource(topic);
+    ConfigEntry minIsr = configs.effectiveConfigEntry(resource, MIN_IN_SYNC_REPLICAS_CONFIG);
+    if (Integer.parseInt(minIsr.value()) <= replicas) {
+      return;
+    }
+    originals.putIfAbsent(
+        topic, minIsr.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG ? minIsr.value() : INHERITED);
+    Map<String, String> overrides = new HashMap<>();
+    overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
+    // Never overwrite a throttle list that the user or another tool has set.
+    if (!configs.overrides(List.of(resource)).get(resource).containsKey(Throttles.LEADER_REPLICAS)) {
+      overrides.put(Throttles.LEADER_REPLICAS, SAVED_PREFIX + originals.get(topic));
+      topicsWithSavedOriginal.add(topic);
+    }
+    configs.alter(resource, overrides);
+    log.printOnce(
+        "topic " + topic + ": min.insync.replicas=" + replicas + " while its replicas move");
+  }
+
+  /**
+   * Removes all caps. A declared topic gets its declared value, which a commit may have changed
+   * during the move.
+   */
+  void restore(DynamicConfigs configs) throws ExecutionException, InterruptedException {
+    for (Map.Entry<String, String> topic : originals.entrySet()) {
+      String value = declared.getOrDefault(topic.getKey(), topic.getValue());
+      Map<String, String> overrides = new HashMap<>();
+      overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, value.equals(INHERITED) ? null : value);
+      if (topicsWithSavedOriginal.contains(topic.getKey())) {
+        overrides.put(Throttles.LEADER_REPLICAS, null);
+      }
+      configs.alter(DynamicConfigs.topicResource(topic.getKey()), overrides);
     }
     originals.clear();
+    topicsWithSavedOriginal.clear();
   }
 }

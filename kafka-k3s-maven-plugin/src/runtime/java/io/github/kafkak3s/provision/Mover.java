@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import java.util.HashSet;
 import io.github.kafkak3s.provision.Obstacle.Effect;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,8 @@ final class Mover {
   private final UnderfilledBrokers underfilled;
   private final MinIsrCaps minIsrCaps;
   private final Reassignments reassignments;
+  private final Set<Integer> unregistered = new HashSet<>();
+  private boolean hasAdoptedTopicConfigs;
   private Map<TopicPartition, List<Integer>> previousAssignment = Map.of();
   private long allBrokersLastSeenNanos = System.nanoTime();
   private List<String> failures = List.of();
@@ -53,7 +56,7 @@ final class Mover {
     this.log = log;
     this.throttles = new Throttles(goals.throttle(), state);
     this.underfilled = new UnderfilledBrokers(goals);
-    this.minIsrCaps = new MinIsrCaps(log);
+    this.minIsrCaps = new MinIsrCaps(state, log);
     this.reassignments = new Reassignments(log);
   }
 
@@ -62,19 +65,29 @@ final class Mover {
     return failures;
   }
 
+  /**
+   * Makes the next round unregister the removed brokers again, in case one of them restarted and
+   * stopped between two rounds.
+   */
+  void forgetUnregisteredBrokers() {
+    unregistered.clear();
+  }
+
   /** Reads the cluster and starts at most one batch. */
   Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
     DynamicConfigs configs = new DynamicConfigs(admin);
     Layout layout = Layout.read(admin);
     Map<ConfigResource, Map<String, String>> brokerConfigs = configs.overrides(
         layout.brokers().stream().map(DynamicConfigs::brokerResource).collect(Collectors.toList()));
-    throttles.adopt(configs, layout, brokerConfigs);
+    adoptTopicConfigs(configs, layout);
+    throttles.adoptBrokers(configs, brokerConfigs);
+    unregistered.removeAll(layout.brokers());
     underfilled.update(configs, layout, brokerConfigs);
     Set<Integer> stopped = stoppedBrokers(layout);
     if (stopped.isEmpty()) {
       allBrokersLastSeenNanos = System.nanoTime();
     }
-    if (superviseRunningMoves(admin, configs, layout)) {
+    if (superviseRunningMoves(admin, layout, stopped)) {
       previousAssignment = Map.of();
       return Progress.BUSY;
     }
@@ -83,20 +96,21 @@ final class Mover {
     boolean hasWork = !plan.moves().isEmpty()
         || !plan.obstacles().isEmpty()
         || !underfilled.ids().isEmpty()
-        || throttles.areSet();
+        || throttles.areSet()
+        || minIsrCaps.areSet();
     if (hasWork && (!isConfirmed(layout) || shouldWaitForBrokers(stopped))) {
       return Progress.BUSY;
     }
     reassignments.electLeaders(admin);
-    minIsrCaps.restore(configs);
     if (!plan.moves().isEmpty()) {
       previousAssignment = Map.of();
       log.allowRepeats();
       throttles.set(configs, plan);
-      minIsrCaps.set(configs, plan.moves().keySet());
+      minIsrCaps.set(configs, plan);
       reassignments.start(admin, plan, disks);
       return Progress.BUSY;
     }
+    minIsrCaps.restore(configs);
     throttles.remove(configs, layout.brokers());
     if (!plan.hasObstacleWithEffect(Effect.WAIT)) {
       underfilled.clear(configs, brokerConfigs);
@@ -104,22 +118,33 @@ final class Mover {
     return finish(admin, layout, plan, stopped);
   }
 
+  /** Takes over the topic overrides of an interrupted mover. Only the first round reads them. */
+  private void adoptTopicConfigs(DynamicConfigs configs, Layout layout)
+      throws ExecutionException, InterruptedException {
+    if (!hasAdoptedTopicConfigs) {
+      Map<ConfigResource, Map<String, String>> overrides = configs.overrides(layout.partitions().stream()
+          .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
+          .collect(Collectors.toSet()));
+      throttles.adoptTopics(overrides);
+      minIsrCaps.adopt(overrides);
+      hasAdoptedTopicConfigs = true;
+    }
+  }
+
   /**
    * Cancels obsolete reassignments and returns whether any reassignment is still in progress.
    * Partitions without a leader do not count, because their reassignments cannot progress.
    */
-  private boolean superviseRunningMoves(Admin admin, DynamicConfigs configs, Layout layout)
+  private boolean superviseRunningMoves(Admin admin, Layout layout, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
-    reassignments.cancelObsolete(admin, layout, goals, underfilled.ids());
-    List<Partition> moving = layout.partitions().stream()
-        .filter(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()))
-        .collect(Collectors.toList());
-    if (throttles.areSet()) {
-      // Lower min.insync.replicas again, because the init container of a new provisioner pod
-      // removes these temporary overrides from declared topics.
-      minIsrCaps.set(configs, moving);
-    }
-    return !moving.isEmpty();
+    // A copy to a broker that stays down would block all other moves. Without the mover's
+    // throttles, the reassignment belongs to another tool and is left alone.
+    Set<Integer> unavailable =
+        throttles.areSet() && !shouldWaitForBrokers(stopped) ? stopped : Set.of();
+    reassignments.cancelObsolete(
+        admin, layout, id -> goals.isLeaving(id) || unavailable.contains(id), underfilled.ids());
+    return layout.partitions().stream()
+        .anyMatch(each -> each.hasLeader() && layout.reassignments().containsKey(each.id()));
   }
 
   /**
@@ -136,6 +161,7 @@ final class Mover {
   private Set<Integer> stoppedBrokers(Layout layout) {
     Set<Integer> stopped = new TreeSet<>(layout.replicaCounts().keySet());
     stopped.addAll(goals.added());
+    layout.reassignments().values().forEach(running -> stopped.addAll(running.addingReplicas()));
     stopped.removeIf(id -> layout.brokers().contains(id) || goals.isLeaving(id));
     return stopped;
   }
@@ -166,8 +192,9 @@ final class Mover {
       if (layout.brokers().contains(id)) {
         log.printOnce("waiting for removed broker " + id + " to stop");
         isWaiting = true;
-      } else if (!withReplicas.contains(id)) {
+      } else if (!withReplicas.contains(id) && !unregistered.contains(id)) {
         unregister(admin, id);
+        unregistered.add(id);
       }
     }
     obstacleMessages(plan, Effect.NONE).forEach(log::printOnce);

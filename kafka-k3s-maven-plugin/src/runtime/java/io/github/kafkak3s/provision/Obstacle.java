@@ -10,6 +10,10 @@ enum Obstacle {
       Effect.NONE,
       "Replicas of %s stay on a draining broker, because every other broker already has one. Add a"
           + " broker or lower replicationFactor before you remove the draining broker."),
+  NO_ROOM_ON_NEW_BROKER(
+      Effect.NONE,
+      "A new broker stays below its share, because it has no room for a replica of %s. Enlarge its"
+          + " disk."),
   NO_LEADER(Effect.WAIT, "waiting for a leader of %s"),
   NOT_IN_SYNC(Effect.WAIT, "waiting for the replicas of %s to be in sync"),
   TOO_FEW_BROKERS(Effect.WAIT, "waiting for brokers: too few are available for the replicas of %s"),

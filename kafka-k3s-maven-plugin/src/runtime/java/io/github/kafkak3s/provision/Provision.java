@@ -156,7 +156,11 @@ public final class Provision {
     exit = exit == Exit.DONE ? move(mover) : exit;
     long end = System.nanoTime() + (goals.removed().isEmpty() ? 0 : REMOVAL_WATCH.toNanos());
     while (exit == Exit.DONE && (!goals.draining().isEmpty() || System.nanoTime() - end < 0)) {
+      boolean wasWatchingRemoval = System.nanoTime() - end < 0;
       Thread.sleep(WATCH_POLL_MILLIS);
+      if (wasWatchingRemoval && System.nanoTime() - end >= 0) {
+        mover.forgetUnregisteredBrokers();
+      }
       exit = report(runMoverUntilIdle(mover), mover);
     }
     return exit;

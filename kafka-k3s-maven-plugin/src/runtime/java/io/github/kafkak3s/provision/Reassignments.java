@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import java.util.function.Predicate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,10 +66,10 @@ final class Reassignments {
   }
 
   /**
-   * Cancels reassignments that a later commit has made pointless: moves to a draining or removed
-   * broker, and moves away from a broker whose drain was reverted.
+   * Cancels reassignments that a later commit has made pointless: moves to a broker that must not
+   * receive replicas, and moves away from a broker whose drain was reverted.
    */
-  void cancelObsolete(Admin admin, Layout layout, PlacementGoals goals, Set<Integer> underfilled)
+  void cancelObsolete(Admin admin, Layout layout, Predicate<Integer> mustNotReceive, Set<Integer> underfilled)
       throws ExecutionException, InterruptedException {
     for (Partition partition : layout.partitions()) {
       PartitionReassignment running = layout.reassignments().get(partition.id());
@@ -80,7 +81,7 @@ final class Reassignments {
       boolean isReverted = adding.size() == running.removingReplicas().size()
           && underfilled.containsAll(running.removingReplicas())
           && Collections.disjoint(adding, underfilled);
-      if (isReverted || adding.stream().anyMatch(goals::isLeaving)) {
+      if (isReverted || adding.stream().anyMatch(mustNotReceive)) {
         admin
             .alterPartitionReassignments(Map.of(partition.id(), Optional.empty()))
             .all()

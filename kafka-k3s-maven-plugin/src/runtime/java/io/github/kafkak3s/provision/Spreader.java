@@ -1,5 +1,6 @@
 package io.github.kafkak3s.provision;
 
+import java.util.LinkedHashSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,6 +45,7 @@ final class Spreader {
   private final List<Integer> brokers;
   private final Set<Integer> underfilled;
   private final Map<String, List<Partition>> topics = new LinkedHashMap<>();
+  private final Set<Partition> tooLarge = new LinkedHashSet<>();
 
   /**
    * Creates a spreader that adds its moves to a plan.
@@ -66,6 +68,7 @@ final class Spreader {
     // Changing leaders copies no data, so an underfilled broker may also give up surplus
     // leadership.
     if (plan.moves().isEmpty()) {
+      tooLarge.forEach(partition -> plan.recordObstacle(Obstacle.NO_ROOM_ON_NEW_BROKER, partition));
       balance(plan.leaders(), this::moveLeader, true);
     }
   }
@@ -127,12 +130,16 @@ final class Spreader {
 
   private boolean moveReplica(Partition partition, int from, int to) {
     List<Integer> before = plan.replicasOf(partition);
-    if (!before.contains(from) || before.contains(to) || !plan.fits(partition, to)) {
+    if (!before.contains(from) || before.contains(to)) {
       return false;
     }
     List<Integer> after = new ArrayList<>(before);
     after.set(after.indexOf(from), to);
     if (layout.sharesRack(to, after) && !layout.sharesRack(from, before)) {
+      return false;
+    }
+    if (!plan.fits(partition, to)) {
+      tooLarge.add(partition);
       return false;
     }
     plan.assign(partition, after);

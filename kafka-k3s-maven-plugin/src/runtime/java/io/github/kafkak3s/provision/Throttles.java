@@ -18,10 +18,11 @@ import org.apache.kafka.common.config.ConfigResource;
  * leader side. A restarted mover recognizes its own throttles by that difference.
  */
 final class Throttles {
+  static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
+
   private static final String RATE = "follower.replication.throttled.rate";
   private static final String REPLICAS = "follower.replication.throttled.replicas";
   private static final String LEADER_RATE = "leader.replication.throttled.rate";
-  private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
 
   private final String rate;
 
@@ -40,35 +41,28 @@ final class Throttles {
   }
 
   /**
-   * Takes over the throttles that an interrupted mover has left behind, and updates them to the
-   * currently configured rate.
+   * Takes over the broker throttles that an interrupted mover has left behind, and updates them to
+   * the currently configured rate.
    */
-  void adopt(
-      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
+  void adoptBrokers(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerOverrides)
       throws ExecutionException, InterruptedException {
-    for (Map.Entry<ConfigResource, Map<String, String>> broker : ofBrokers.entrySet()) {
+    for (Map.Entry<ConfigResource, Map<String, String>> broker : brokerOverrides.entrySet()) {
       Map<String, String> overrides = broker.getValue();
       if (overrides.containsKey(RATE)
           && !overrides.containsKey(LEADER_RATE)
           && !brokers.contains(broker.getKey())) {
-        if (brokers.isEmpty()) {
-          adoptTopics(configs, layout);
-        }
         configs.set(broker.getKey(), RATE, rate);
         brokers.add(broker.getKey());
       }
     }
   }
 
-  private void adoptTopics(DynamicConfigs configs, Layout layout)
-      throws ExecutionException, InterruptedException {
-    Set<ConfigResource> all = layout.partitions().stream()
-        .map(partition -> partition.id().topic())
-        .filter(topic -> !declaredTopics.contains(topic))
-        .map(DynamicConfigs::topicResource)
-        .collect(Collectors.toSet());
-    configs.overrides(all).forEach((topic, overrides) -> {
-      if (overrides.containsKey(REPLICAS) && !overrides.containsKey(LEADER_REPLICAS)) {
+  /** Takes over the topic throttles that an interrupted mover has left behind. */
+  void adoptTopics(Map<ConfigResource, Map<String, String>> topicOverrides) {
+    topicOverrides.forEach((topic, overrides) -> {
+      if (overrides.containsKey(REPLICAS)
+          && (!overrides.containsKey(LEADER_REPLICAS) || MinIsrCaps.isCapped(overrides))
+          && !declaredTopics.contains(topic.name())) {
         topics.add(topic);
       }
     });
@@ -76,7 +70,7 @@ final class Throttles {
 
   /** Returns whether the mover has set any throttles, which means that a move is in progress. */
   boolean areSet() {
-    return !brokers.isEmpty();
+    return !brokers.isEmpty() || !topics.isEmpty();
   }
 
   /** Throttles the new replicas of a batch, replacing the throttles of the previous batch. */
@@ -88,7 +82,6 @@ final class Throttles {
         copies
             .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
             .add(partition.id().partition() + ":" + id);
-        // The rate is set first and removed last, so that adopt() finds every leftover.
         if (!brokers.contains(DynamicConfigs.brokerResource(id))) {
           configs.set(DynamicConfigs.brokerResource(id), RATE, rate);
           brokers.add(DynamicConfigs.brokerResource(id));

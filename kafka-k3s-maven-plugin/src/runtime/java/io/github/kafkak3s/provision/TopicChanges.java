@@ -141,6 +141,11 @@ final class TopicChanges {
         > replicas) {
       desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     }
+    if (MinIsrCaps.isCapped(actual)) {
+      // Removing the cap would block writes during a copy. The mover removes it afterwards.
+      desired.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+      actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
+    }
     // Keep undeclared throttle configs, because they were set by the mover or by another tool that
     // is running a reassignment.
     actual
