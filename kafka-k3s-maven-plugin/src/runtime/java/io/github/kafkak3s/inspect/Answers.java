@@ -40,6 +40,9 @@ final class Answers {
    */
   private static final int PATIENCE_MILLIS = 5_000;
 
+  /** Kafka returns every property of a topic, so one response for all could fill the heap. */
+  private static final int TOPICS_PER_REQUEST = 200;
+
   private final Admin admin;
 
   Answers(Admin admin) {
@@ -59,20 +62,13 @@ final class Answers {
   String describeTopics() throws Exception {
     Collection<String> names =
         admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
-    Map<String, KafkaFuture<Config>> configs = new TreeMap<>();
-    admin
-        .describeConfigs(names.stream()
-            .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-            .collect(Collectors.toList()))
-        .values()
-        .forEach((topic, config) -> configs.put(topic.name(), config));
-    KafkaFuture<Map<TopicPartition, PartitionReassignment>> reassignments = admin
-        .listPartitionReassignments(
-            new ListPartitionReassignmentsOptions().timeoutMs(PATIENCE_MILLIS))
-        .reassignments();
+    KafkaFuture<Map<TopicPartition, PartitionReassignment>> reassignments =
+        admin.listPartitionReassignments().reassignments();
     Map<String, TopicDescription> topics =
         resultsOfExistingTopics(admin.describeTopics(names).topicNameValues());
-    Map<String, Config> options = resultsOfExistingTopics(configs);
+    Map<String, String> options = describeConfigOverrides(List.copyOf(names));
+    // This request needs the active controller, like the quorum request. If both fail, the
+    // partitions that were listed show that the broker itself responds.
     Map<TopicPartition, PartitionReassignment> moving =
         resultOrEmpty(reassignments).orElse(Map.of());
     StringBuilder text = new StringBuilder(topics.isEmpty() ? "The cluster has no topics.\n" : "");
@@ -80,7 +76,7 @@ final class Answers {
       if (options.containsKey(name)) {
         text.append("Topic: ").append(name);
         text.append("\tConfigs: ")
-            .append(formatConfigOverrides(options.get(name)))
+            .append(options.get(name))
             .append('\n');
       }
       for (TopicPartitionInfo partition : topic.partitions()) {
@@ -101,6 +97,23 @@ final class Answers {
       }
     });
     return text.toString();
+  }
+
+  /** Returns the formatted config overrides of each topic. */
+  private Map<String, String> describeConfigOverrides(List<String> topics)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> overrides = new TreeMap<>();
+    for (int start = 0; start < topics.size(); start += TOPICS_PER_REQUEST) {
+      Map<String, KafkaFuture<String>> results = new TreeMap<>();
+      admin
+          .describeConfigs(topics.stream().skip(start).limit(TOPICS_PER_REQUEST)
+              .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+              .collect(Collectors.toList()))
+          .values()
+          .forEach((topic, config) -> results.put(topic.name(), config.thenApply(Answers::formatConfigOverrides)));
+      overrides.putAll(resultsOfExistingTopics(results));
+    }
+    return overrides;
   }
 
   /**

@@ -109,7 +109,7 @@ public final class Inspect {
     Thread thread = new Thread(() -> {
       try {
         answer.complete(task.call());
-      } catch (Exception e) {
+      } catch (Exception | OutOfMemoryError e) {
         answer.completeExceptionally(e);
       }
     });

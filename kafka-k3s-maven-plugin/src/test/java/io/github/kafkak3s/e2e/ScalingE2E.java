@@ -48,6 +48,7 @@ class ScalingE2E {
       testCluster.deploy();
       awaitMoverLog("broker 102 is empty");
       assertCopied("4 to 3 brokers", onFourth);
+      assertStatusShows("empty, safe to remove");
       testCluster.project().edit(drainField(FOURTH), "");
       testCluster.project().edit(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
@@ -99,11 +100,12 @@ class ScalingE2E {
     testCluster.runScenario("provisioner killed during a move", Restarts.of(FOURTH), () -> {
       long share = bytesOnFirstBrokers() / 4;
       testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
-      testCluster.project().add("rebalance: {throttle: 700Ki}");
+      testCluster.project().add("rebalance: {throttle: 300Ki}");
       testCluster.deploy();
       testCluster.awaitRollout();
       Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
       assertTrue(files.liveBytes(FOURTH, "") < share * 0.9, "the move is already complete");
+      assertStatusShows(" or more at 300.0 KiB/s per broker");
       // A move must not make Argo CD or Flux report the Deployment as unhealthy.
       testCluster
           .namespace()
@@ -128,7 +130,7 @@ class ScalingE2E {
       long cache = files.liveBytes(FOURTH, "cache");
       testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").outputOrFail();
       testCluster.project().add(drainField(FOURTH));
-      testCluster.project().edit("700Ki", "10Ki");
+      testCluster.project().edit("300Ki", "10Ki");
       testCluster.deploy();
       Wait.until("the small partition has moved", () -> files.liveBytes(FOURTH, "cache") == 0);
       testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
@@ -223,6 +225,12 @@ class ScalingE2E {
 
   private static String moverLog() {
     return testCluster.namespace().kubectl("logs", "deployment/kafka-provision", "-c", "mover");
+  }
+
+  private static void assertStatusShows(String text) {
+    String status = testCluster.project().mvn("status");
+    System.out.print(status);
+    assertTrue(status.contains(text), status);
   }
 
   private static void awaitMoverLog(String line) {

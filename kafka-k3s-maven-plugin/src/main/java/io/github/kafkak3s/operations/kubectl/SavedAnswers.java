@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * {@code cluster.json}, {@code all-pods.json}, {@code certificates.json}, {@code issuance.json},
  * {@code certificate.pem}, {@code kube-dns.txt}, {@code quorum.txt}, {@code partitions.txt},
  * {@code options.txt}, {@code brokers.txt}, {@code log-dirs.txt}, {@code secrets.txt},
- * {@code names.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
+ * {@code names.txt}, {@code exec-error.txt}, {@code cronjobs.json}, {@code <pod>.backup.report},
  * {@code <pod>.restore.report}, {@code cpu/<pod>.txt} and
  * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
  */
@@ -95,6 +95,10 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
 
   @Override
   public QueryResult queryKafkaState(ToolPod pod) {
+    QueryResult execError = read("exec-error.txt");
+    if (!execError.isEmpty()) {
+      return QueryResult.failure(execError.text());
+    }
     List<QueryResult> answers = Stream.of(
             "quorum.txt", "partitions.txt", "options.txt", "brokers.txt", "log-dirs.txt")
         .map(this::read)

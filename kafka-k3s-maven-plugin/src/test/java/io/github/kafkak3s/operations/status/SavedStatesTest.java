@@ -76,6 +76,20 @@ class SavedStatesTest {
   }
 
   @Test
+  void savedExecErrorShowsThatNodesDoNotRespond() throws Exception {
+    String name = "acl-group-denied";
+    Path answers = Files.createDirectory(directory.resolve("answers"));
+    for (String file : List.of("objects.json", "cluster.json")) {
+      Files.copy(SAVED.resolve(name).resolve(file), answers.resolve(file));
+    }
+    Files.writeString(
+        answers.resolve("exec-error.txt"),
+        "error: Internal error occurred: error sending request: Post \"https://10.89.0.11:10250/exec\"\n");
+    String report = StateCase.text(name, committed(name, directory), new SavedAnswers(answers));
+    assertTrue(report.contains("unknown whether clients can write"), report);
+  }
+
+  @Test
   void messagesMatchGoldenFile() throws Exception {
     StringBuilder messages = new StringBuilder();
     for (String name : names()) {
