@@ -86,7 +86,8 @@ public final class ExplainMojo extends AbstractClusterMojo {
       File output = project == module().project()
           ? outputDirectory
           : module.pom().outputDirectoryOf(PomConfiguration.CLI_EXECUTION_ID).toFile();
-      CompileStep step = new CompileStep(module, null, output, null);
+      CompileStep step =
+          new CompileStep(module, project == module().project() ? file : null, output, null);
       clusters.computeIfAbsent(
           step.outputDirectory(), path -> ClusterPage.findGeneratedClusters(step));
     }

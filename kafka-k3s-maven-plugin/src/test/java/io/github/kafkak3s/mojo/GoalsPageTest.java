@@ -1,5 +1,7 @@
 package io.github.kafkak3s.mojo;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Golden;
 import java.io.IOException;
@@ -23,9 +25,9 @@ class GoalsPageTest {
 
       Set a parameter in the POM's `<configuration>`, or on the command line with its property. `-Dkafka-k3s.skip` skips all goals.
       A goal without a default phase runs when you call it, or in the phase that you bind it to.
-      `mvn kafka-k3s:help -Ddetail -Dgoal=generate` prints this page without a network.
+      `mvn kafka-k3s:help -Ddetail -Dgoal=generate` prints the same information offline.
 
-      How to use them: [lint](lint.md), [rehearse](rehearse.md), [start, stop, run and go-offline](local-brokers.md).
+      There are guides for [lint](lint.md), for [rehearse](rehearse.md), and for [start, stop, run and go-offline](local-brokers.md).
       """;
 
   @Test
@@ -34,9 +36,8 @@ class GoalsPageTest {
   }
 
   private static List<MojoDescriptor> goals() throws Exception {
-    try (Reader in = new InputStreamReader(
-        GoalsPageTest.class.getResourceAsStream("/META-INF/maven/plugin.xml"),
-        StandardCharsets.UTF_8)) {
+    // Unlike plugin.xml, this descriptor keeps the Javadoc markup.
+    try (Reader in = Files.newBufferedReader(Path.of("target", "plugin-enhanced.xml"))) {
       return new PluginDescriptorBuilder()
           .build(in).getMojos().stream()
               .filter(goal -> !goal.getGoal().equals("help"))
@@ -53,7 +54,7 @@ class GoalsPageTest {
       if (goal.getPhase() != null) {
         page.append("Default phase: `").append(goal.getPhase()).append("`.\n\n");
       }
-      page.append("| POM | command line | default | |\n|---|---|---|---|\n");
+      page.append("| POM element | Command line | Default | Description |\n|---|---|---|---|\n");
       goal.getParameters().stream()
           .filter(Parameter::isEditable)
           .filter(parameter -> !parameter.getName().equals("skip"))
@@ -78,6 +79,9 @@ class GoalsPageTest {
   private static String htmlToMarkdownLine(String html) {
     return html.replaceAll("\\s+", " ")
         .replaceAll("</?code>", "`")
+        .replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&amp;", "&")
         .replace("|", "\\|")
         .strip();
   }

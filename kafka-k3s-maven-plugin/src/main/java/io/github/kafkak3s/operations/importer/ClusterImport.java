@@ -94,7 +94,7 @@ public final class ClusterImport {
     removeRejected(draft, replacedOptions);
     if (!replacedOptions.isEmpty()) {
       draft.addComment(
-          "Settings that the plugin generates anew: " + String.join(", ", replacedOptions) + ".",
+          "Settings replaced with generated values: " + String.join(", ", replacedOptions) + ".",
           SourceInventory.END);
     }
     Optional<ManifestModel> compiled = compiler.apply(draft.toYaml());

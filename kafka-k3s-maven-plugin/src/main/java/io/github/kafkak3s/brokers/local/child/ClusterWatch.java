@@ -1,5 +1,7 @@
 package io.github.kafkak3s.brokers.local.child;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.Collection;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -55,11 +57,10 @@ final class ClusterWatch {
       while (true) {
         try {
           look.poll();
-          Thread.sleep(PAUSE_MS);
         } catch (Exception e) {
           // Keep the last known state: requests are expected to fail while brokers are down.
-          Thread.yield();
         }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));
       }
     });
   }
