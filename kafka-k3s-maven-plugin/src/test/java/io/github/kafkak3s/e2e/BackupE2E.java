@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The short end-to-end test of backup and restore: one broker with two disks. */
+/** A short end-to-end test of backup and restore, using one broker with two disks. */
 @OnCluster
 class BackupE2E {
   @RegisterExtension

@@ -98,7 +98,10 @@ final class BackupSite {
     }
   }
 
-  /** Starts the S3 server, and deploys a cluster with TLS, ACLs and the given further fields. */
+  /**
+   * Starts the S3 server, and deploys a cluster with TLS, ACLs and the given additional kafka.yaml
+   * fields.
+   */
   void deploy(String fields) {
     String script = CaseFiles.repository().resolve("tools/lab/backup-images").toString();
     Command.Result images = project().start(List.of(script)).finish();

@@ -11,9 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 
 /**
- * A single broker with certificates from cert-manager and a client in another namespace. The
- * issuers and commands are read from docs/cert-manager.md, and get names that are unique to the
- * test.
+ * A test fixture with a single broker whose certificates come from cert-manager, and a client in
+ * another namespace. The issuers and commands are read from docs/cert-manager.md. The issuers are
+ * renamed so that their names are unique to the test.
  */
 final class CertManagerCluster {
   static final String SECRET = "kafka-user-shop";
@@ -113,8 +113,8 @@ final class CertManagerCluster {
   }
 
   /**
-   * Makes cert-manager renew the CA by changing its Certificate, and then the broker certificate.
-   * Waits until the broker uses the new certificate.
+   * Makes cert-manager renew the CA by patching the CA's Certificate, then forces a renewal of the
+   * broker certificate. Waits until the broker uses the new certificate.
    *
    * @param patch the JSON merge patch for the {@code spec} of the CA's Certificate
    */

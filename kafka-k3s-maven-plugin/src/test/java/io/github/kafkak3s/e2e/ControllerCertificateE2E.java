@@ -5,7 +5,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * End-to-end test of renewing short-lived certificates on three dedicated controllers and one
- * broker, none of which runs the Java agent.
+ * broker. None of these pods runs the readiness agent.
  */
 @OnCluster
 class ControllerCertificateE2E {

@@ -42,9 +42,8 @@ class DedicatedE2E {
         "lost disk of a dedicated controller, the active one", Restarts.of(pod), () -> {
           testCluster.crashAndLoseDisk(pod);
           testCluster.awaitStatus();
-          // A controller pod is ready once its port is open, which does not prove that it joined
-          // the
-          // quorum.
+          // Also check the metadata log, because a controller pod is ready once its port is open,
+          // which does not prove that it joined the quorum.
           Wait.until(
               pod + " has copied the metadata of the topic",
               () -> !testCluster

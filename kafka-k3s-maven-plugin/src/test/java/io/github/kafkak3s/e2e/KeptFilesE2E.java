@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * End-to-end tests that upgrade a released bundle to the defaults under which pods keep their
- * configuration files, and then enable TLS.
+ * End-to-end tests that upgrade a bundle from an earlier plugin release to the defaults version in
+ * which each pod keeps its own copy of the config files, and then enable TLS.
  */
 @OnCluster
 class KeptFilesE2E {

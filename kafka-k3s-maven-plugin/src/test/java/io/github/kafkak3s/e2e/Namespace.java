@@ -20,8 +20,8 @@ final class Namespace {
   }
 
   /**
-   * Reserves a namespace name. Fails if the namespace exists, so that tests never change or delete
-   * it.
+   * Reserves a namespace name. Fails if the namespace already exists, so that tests never change or
+   * delete a namespace that they did not create.
    */
   static Namespace reserve(Project project, String name) {
     Namespace namespace = new Namespace(project, name);
@@ -95,8 +95,8 @@ final class Namespace {
       removeFinalizersOfPolicy();
       kubectl("delete", POLICY, policyName(), "--ignore-not-found", "--wait=false");
       kubectl("delete", "namespace", name, "--ignore-not-found", "--wait=false");
-      // Without a quorum, brokers would spend their whole grace period attempting a controlled
-      // shutdown.
+      // Use a short grace period, because brokers without a quorum would spend the whole default
+      // period attempting a controlled shutdown.
       kubectl("delete", "pods", "--all", "--grace-period=1", "--wait=false");
       return true;
     });

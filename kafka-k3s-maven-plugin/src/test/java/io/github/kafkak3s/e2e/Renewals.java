@@ -98,7 +98,8 @@ final class Renewals {
     Issuer.startClient(
         testCluster, readSecretValue("kafka-user-shop", "client\\.properties"), bothCasPem());
     testCluster.awaitRollout();
-    // Issue another certificate now, so that it is at least as new as any that a pod started with.
+    // Issue another certificate now, so that it is at least as new as every certificate that the
+    // pods started with.
     first = issueAndAwaitCertificate(authority, trusted);
   }
 

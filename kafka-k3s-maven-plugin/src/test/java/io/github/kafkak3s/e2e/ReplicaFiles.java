@@ -48,7 +48,10 @@ final class ReplicaFiles {
     countedBytes.keySet().removeIf(key -> key.startsWith(pod + " "));
   }
 
-  /** Returns the size of the replicas on a pod whose topic starts with a prefix. */
+  /**
+   * Returns the total size of a pod's replicas of the topics whose names start with the given
+   * prefix.
+   */
   long liveBytes(String pod, String topicPrefix) {
     return listSegments(pod).stream()
         .filter(segment -> segment.isLive() && segment.path().startsWith(topicPrefix))

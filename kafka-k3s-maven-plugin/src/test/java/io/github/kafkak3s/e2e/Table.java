@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Collects the results of a build's end-to-end tests from all JVMs in a Markdown table. */
+/** Collects the end-to-end test results from all JVMs of a build in one Markdown table. */
 final class Table {
   private static final String ROW = "| %-68s | %7s | %17s | %12s | %9s | %4s |";
 

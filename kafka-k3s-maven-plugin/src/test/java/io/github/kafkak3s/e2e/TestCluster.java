@@ -263,8 +263,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    */
   void crashAndLoseDisk(String pod) {
     deleteClaims(pod);
-    // Inside its container, PID 1 only receives signals that it handles, so KILL does not work.
-    // Ignore the exit status, because the shell may die with the container.
+    // Send SEGV, because inside its container PID 1 only receives signals that it handles, so KILL
+    // has no effect. Ignore the exit status, because the shell may die with the container.
     namespace().tryKubectl("exec", pod, "-c", "kafka", "--", "sh", "-c", "kill -SEGV 1");
     deletePods(pod);
   }
@@ -297,7 +297,8 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
 
   /**
    * Waits until all pods of every StatefulSet and Deployment are up to date and ready. The timeout
-   * restarts on each new state, so it applies per pod rather than to the whole rollout.
+   * restarts whenever the rollout makes progress, so it applies per pod rather than to the whole
+   * rollout.
    */
   void awaitRollout() {
     Set<List<String>> seen = new HashSet<>();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fuzzes the comparison of committed bundles with new ones. */
+/** Fuzzes the comparison of committed bundles with newly compiled bundles. */
 class CommittedFuzz {
   private static FuzzRun run;
 

@@ -71,7 +71,7 @@ final class CommittedFuzzTarget {
   private static void write(Input input, Path output) throws IOException {
     Path directory = Files.createDirectories(output.resolve(input.next().directory()));
     for (Map.Entry<String, String> file : input.committed().entrySet()) {
-      // Files.writeString would reject an unpaired surrogate.
+      // Write bytes, because Files.writeString would reject an unpaired surrogate.
       Files.write(
           directory.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
     }

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Renders cert-manager Certificates, leaving the lifetime to cert-manager and the issuer. */
+/**
+ * Renders cert-manager Certificates. They set no lifetime, so cert-manager and the issuer choose
+ * it.
+ */
 public final class CertificateRenderer {
 
   private CertificateRenderer() {}
@@ -21,7 +24,8 @@ public final class CertificateRenderer {
     if (!cluster.certificateIpAddresses().isEmpty()) {
       spec.put("ipAddresses", cluster.certificateIpAddresses());
     }
-    // Kafka nodes also connect to each other as clients.
+    // The certificate also needs "client auth", because Kafka nodes connect to each other as
+    // clients.
     spec.put("usages", List.of("server auth", "client auth"));
     return render(cluster, security, security.secretName(), cluster.name(), spec);
   }
@@ -58,7 +62,7 @@ public final class CertificateRenderer {
     Security.Issuer issuer = security.issuer().orElseThrow();
     spec.put("secretName", name);
     spec.put("commonName", subject);
-    // Kafka only reads PKCS#8 keys.
+    // Request PKCS#8, because it is the only private key encoding that Kafka can read.
     spec.put("privateKey", Map.of("algorithm", "ECDSA", "encoding", "PKCS8", "size", 256));
     spec.put(
         "issuerRef", Map.of("group", issuer.group(), "kind", issuer.kind(), "name", issuer.name()));

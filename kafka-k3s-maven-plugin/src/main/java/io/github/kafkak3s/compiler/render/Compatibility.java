@@ -37,12 +37,18 @@ public interface Compatibility {
     return false;
   }
 
-  /** Returns whether a change of the format script restarts the pods. */
+  /**
+   * Returns whether the config checksum includes the format script, so that a change to the script
+   * restarts the pods.
+   */
   default boolean checksumsFormatScript() {
     return false;
   }
 
-  /** Returns whether patched variables such as {@code KAFKA_OPTS} are appended to the command. */
+  /**
+   * Returns whether the values that patches give to variables such as {@code KAFKA_OPTS} are
+   * appended to the values in the container's command.
+   */
   default boolean appendsPatchedVariables() {
     return true;
   }

@@ -17,8 +17,8 @@ import java.util.TreeSet;
 /**
  * The SHA-256 checksum of a pool's config, which triggers a rolling restart when it changes.
  * Per-node values are excluded so that adding a broker does not restart the others. The format
- * files are also excluded: formatted disks ignore them, and a pod that is waiting to format rereads
- * them.
+ * script and the format policy are also excluded: a pod with formatted disks does not need them,
+ * and a pod that is waiting to format its disks rereads them.
  */
 final class ConfigChecksum {
   private ConfigChecksum() {}
@@ -66,7 +66,8 @@ final class ConfigChecksum {
   /**
    * Returns a ConfigMap's entries, except those that pods reread without a restart.
    *
-   * @param withScript whether to include the format script, as older defaults do
+   * @param withScript whether to include the format script, as bundles with an older defaults
+   *     version do
    */
   private static SortedMap<String, Object> entriesRequiringRestart(
       Map<String, Object> map, boolean withScript) {
@@ -78,10 +79,8 @@ final class ConfigChecksum {
     }
     content.remove(FormatScript.POLICY_KEY);
     content.remove(Program.NODE.fileName());
-    content.remove(
-        InSyncScript
-            .KEY); // The readiness probe rereads its script on every run, so a change needs no
-    // restart.
+    // The readiness probe rereads its script on every run, so a change needs no restart.
+    content.remove(InSyncScript.KEY);
     if (!withScript) {
       content.remove(FormatScript.SCRIPT_KEY);
     }
@@ -92,8 +91,8 @@ final class ConfigChecksum {
     Map<String, String> options = new LinkedHashMap<>(node.options());
     options.replace("node.id", "{id}");
     if (options.replace("controller.quorum.bootstrap.servers", "{controllers}") != null) {
-      // A running node finds the quorum through any controller. The initial voter list has no
-      // effect once more controllers have joined.
+      // Ignore the initial voter list too: a running node finds the quorum through any controller,
+      // and the list has no effect once more controllers have joined.
       options.remove("controller.quorum.voters");
     }
     String addresses = options.get("advertised.listeners");

@@ -31,7 +31,7 @@ final class ConfigMapRenderer {
     return of(cluster, pool.configMapName(), data);
   }
 
-  /** Creates a ConfigMap with the cluster's metadata. */
+  /** Creates a ConfigMap with the cluster's namespace, labels and annotations. */
   static ConfigMap of(Cluster cluster, String name, Map<String, String> data) {
     ConfigMap map = new ConfigMap();
     map.setMetadata(Labels.createMetadata(cluster, name));

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 
 /**
  * Renders the two containers of a Kafka pod: {@code format} prepares the disks and {@code kafka}
- * runs the server. Both call Kafka's scripts directly, because the image's entrypoint maps
- * environment variables and rejects read-only config.
+ * runs the server. Both call Kafka's scripts directly, because the image's entrypoint turns
+ * environment variables into config and fails if the config is read-only.
  *
  * <p>JVM settings are in the command instead of the container's environment. Otherwise tools run
  * with {@code kubectl exec} would inherit the broker's heap size within the same memory limit.
@@ -39,8 +39,8 @@ public final class Containers {
   private static final String LOG_DIR = "LOG_DIR=" + MountPaths.LOGS;
 
   /**
-   * Keeps GC logs below the emptyDir size limit, which triggers eviction when exceeded. Kafka's
-   * default is 10 × 100 MB.
+   * Limits the GC logs to 4 files of 16 MB, because the pod is evicted if they exceed the size
+   * limit of their emptyDir volume. Kafka's default is 10 files of 100 MB.
    */
   private static final String GC_LOG = "KAFKA_GC_LOG_OPTS=-Xlog:gc*:file="
       + MountPaths.LOGS
@@ -192,8 +192,9 @@ public final class Containers {
   }
 
   /**
-   * Returns the limits of a container outside the Kafka pods. It has a CPU limit only if a pool has
-   * one, because a ResourceQuota on {@code limits.cpu} rejects containers without a limit.
+   * Returns the resource limits for a container outside the Kafka pods. The CPU limit is included
+   * only if some pool has a CPU limit. In that case the namespace may have a ResourceQuota on
+   * {@code limits.cpu}, which rejects containers without a limit.
    */
   static Map<String, String> helperLimits(Cluster cluster, String cpu, String memory) {
     return resourceLimitsFor(cluster.pools(), cpu, memory);

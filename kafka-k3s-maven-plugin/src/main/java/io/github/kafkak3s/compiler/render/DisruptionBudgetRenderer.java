@@ -13,7 +13,8 @@ final class DisruptionBudgetRenderer {
   static PodDisruptionBudget render(Cluster cluster, Budget budget) {
     PodDisruptionBudgetSpec spec = new PodDisruptionBudgetSpec();
     spec.setMaxUnavailable(new IntOrString(budget.maxUnavailable()));
-    // AlwaysAllow would let a drain evict a broker that is still recovering its log.
+    // Use IfHealthyBudget, because AlwaysAllow would let a drain evict a broker that is still
+    // recovering its log.
     spec.setUnhealthyPodEvictionPolicy("IfHealthyBudget");
     spec.setSelector(Labels.toLabelSelector(Labels.kafkaNodeMatchLabels(cluster, budget.role())));
     PodDisruptionBudget object = new PodDisruptionBudget();

@@ -30,9 +30,9 @@ public final class ExporterRenderer {
   private static final String GATES = "--feature-gates=-receiver.kafkametricsreceiver.UseFranzGo";
 
   /**
-   * The collector config. Metrics expire after 2.5 collection intervals and client metadata is
-   * refreshed every 30 s instead of every 10 minutes, so stale values do not hide a lost broker.
-   * Retries are off because they cost 5 s per offline partition.
+   * The OpenTelemetry Collector config. Metrics expire after 2.5 collection intervals, and client
+   * metadata is refreshed every 30 s instead of every 10 minutes, so that stale values do not hide
+   * a lost broker. Retries are disabled, because they take 5 s per offline partition.
    */
   private static final String CONFIGURATION = """
       exporters:
@@ -61,8 +61,9 @@ public final class ExporterRenderer {
       """;
 
   /**
-   * The receiver that reports the expiry of the certificates that brokers actually serve, which can
-   * differ from the Secret.
+   * The config of the Collector receiver that reports when the brokers' certificates expire. It
+   * checks the certificates that the brokers actually serve, which can differ from the certificate
+   * in the Secret.
    */
   private static final String CERTIFICATES = """
         tlscheck:
@@ -71,7 +72,10 @@ public final class ExporterRenderer {
           initial_delay: 0s
       """;
 
-  /** Labels each certificate metric with its broker, since all brokers share one certificate. */
+  /**
+   * The Collector setting that labels each certificate metric with the broker's address. All
+   * brokers share one certificate, so their metrics would otherwise be indistinguishable.
+   */
   public static final String TARGETS = "\n    resource_to_telemetry_conversion: {enabled: true}";
 
   private ExporterRenderer() {}

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 /**
  * Renders the init container's {@code format.sh} and its inputs: the format policy and the program
  * that decides whether a controller may format an empty disk. If the policy is unreadable,
- * controllers do not format. The script needs only POSIX sh, {@code cp}, {@code grep} and
- * {@code tee}, which both images have.
+ * controllers do not format their disks. The script needs only POSIX sh, {@code cp}, {@code grep}
+ * and {@code tee}, which both the Apache and the Confluent image provide.
  *
- * <p>Changing these files does not restart pods: formatted disks do not need them, and a pod that
- * is waiting to format rereads them.
+ * <p>Changing these files does not restart pods: a pod with formatted disks does not need them, and
+ * a pod that is waiting to format its disks rereads them.
  */
 public final class FormatScript {
   public static final String SCRIPT_KEY = "format.sh";
@@ -37,8 +37,9 @@ public final class FormatScript {
       Resources.readText(FormatScript.class, "format-by-policy.sh");
 
   /**
-   * The first part of the format script, for pods that keep a copy of their config. Pods with older
-   * defaults do not pass a directory for the copy.
+   * The first part of the format script. It exits early if the pod already has its copy of the
+   * config and all disks are formatted. The script's argument is the directory for the copy; pods
+   * with an older defaults version pass no argument.
    */
   private static final String RESTARTED = """
       copy=$*
@@ -49,8 +50,8 @@ public final class FormatScript {
       """;
 
   /**
-   * The script epilogue that copies the config. It runs last so that a config rejected by the
-   * storage tool is not kept.
+   * The last part of the format script, which copies the config for the Kafka container. It runs
+   * last so that a config that {@code kafka-storage} rejects is not copied.
    */
   private static final String COPY = """
       if [ -n "$copy" ]; then
@@ -61,7 +62,10 @@ public final class FormatScript {
   /** The shell expression that reads the node id from the properties file. */
   private static final String NODE_ID = "$(grep '^node.id=' \"$config\" | grep -o '[0-9]*$')";
 
-  /** Matches the config of nodes with a static voter list. Other nodes join the running quorum. */
+  /**
+   * A grep pattern that matches the config of a Kafka node with a static voter list. Nodes without
+   * such a list join the running quorum.
+   */
   private static final String LISTS_VOTERS = "^controller.quorum.voters=";
 
   private static final String OBSERVES =
@@ -120,8 +124,8 @@ public final class FormatScript {
   }
 
   /**
-   * Returns the format policy: whether the cluster may still bootstrap, and which pods may reformat
-   * regardless.
+   * Returns the text of the format policy file. It specifies whether the cluster may still
+   * bootstrap, and which pods may format an empty disk even if bootstrapping is disabled.
    */
   static String renderPolicy(Cluster cluster) {
     KafkaSpec spec = cluster.spec();

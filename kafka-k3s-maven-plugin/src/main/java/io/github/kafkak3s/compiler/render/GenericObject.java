@@ -27,8 +27,8 @@ public final class GenericObject {
   }
 
   /**
-   * Creates an operator's custom resource. Argo CD skips its dry run, because the CRD may be
-   * installed in the same sync.
+   * Creates a custom resource for an operator. An annotation makes Argo CD skip the dry run for the
+   * resource, because its CRD may be installed in the same sync.
    */
   static GenericKubernetesResource createCustomResource(
       String apiVersion, String kind, ObjectMeta metadata, Map<String, Object> spec) {

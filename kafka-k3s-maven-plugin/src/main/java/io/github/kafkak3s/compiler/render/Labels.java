@@ -14,11 +14,10 @@ import java.util.Optional;
 
 /**
  * The labels and selectors of generated objects and pods. Selectors use only {@code kafka-k3s/*}
- * labels, because Kubernetes copies a StatefulSet's selector to its PVCs and Argo CD's label
- * tracking prunes by {@code app.kubernetes.io/instance}.
+ * labels. Kubernetes copies a StatefulSet's selector labels to its PVCs, so if the selector
+ * included {@code app.kubernetes.io/instance}, Argo CD's label tracking could prune the PVCs.
  */
 public final class Labels {
-  /** The labels of the Namespace. */
   static final Map<String, String> OF_NAMESPACE =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
@@ -72,7 +71,8 @@ public final class Labels {
   }
 
   /**
-   * Returns the labels of a provisioner or exporter pod. Kafka node selectors do not match them.
+   * Returns the labels of a helper pod, such as the provisioner or the exporter. The selectors for
+   * Kafka pods do not match these labels.
    */
   public static Map<String, String> helperPodLabels(Cluster cluster, String helper) {
     Map<String, String> labels = commonLabels(cluster);
@@ -109,7 +109,10 @@ public final class Labels {
     return selector;
   }
 
-  /** Adds the user's entries to the generated entries without overriding any. */
+  /**
+   * Returns the generated labels or annotations together with the user's. If both have the same
+   * key, the generated value is kept.
+   */
   public static Map<String, String> withUserEntries(
       Map<String, String> ours, Map<String, String> users) {
     for (Map.Entry<String, String> entry : users.entrySet()) {

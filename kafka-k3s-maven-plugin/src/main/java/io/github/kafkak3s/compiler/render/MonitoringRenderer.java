@@ -49,7 +49,7 @@ public final class MonitoringRenderer {
     return cluster.name() + "-dashboard";
   }
 
-  /** Replaces the placeholders in the text of alerts or a dashboard. */
+  /** Replaces the placeholders in the template of the alerts or the dashboard. */
   public static String fillPlaceholders(String text, Cluster cluster) {
     return text.replace("@cluster@", ExporterRenderer.clusterLabelValue(cluster))
         .replace("@brokers@", Integer.toString(cluster.brokers().size()));

@@ -2,7 +2,10 @@ package io.github.kafkak3s.compiler.render;
 
 /** Mount paths inside the containers, shared by the pod template and the generated scripts. */
 public final class MountPaths {
-  /** The pool's ConfigMap. The Kafka container mounts the pod's copy here instead. */
+  /**
+   * The mount path of the pool's ConfigMap. In the Kafka container, this path holds the pod's copy
+   * of the ConfigMap instead.
+   */
   public static final String CONFIG = "/etc/kafka-k3s";
 
   /** The directory to which the init container copies the ConfigMap. */
@@ -17,12 +20,15 @@ public final class MountPaths {
   /** The {@code LOG_DIR} that Kafka's start scripts and the JVM write to. */
   static final String LOGS = "/var/log/kafka";
 
-  /** Scratch space: native libraries of the compression codecs, hsperfdata. */
+  /**
+   * The temporary directory, which holds the native libraries of the compression codecs and the
+   * JVM's {@code hsperfdata} files.
+   */
   public static final String TMP = "/tmp";
 
   private MountPaths() {}
 
-  /** Returns the path of a key of the pool's ConfigMap. */
+  /** Returns the path of the file that holds the given key of the pool's ConfigMap. */
   public static String configFilePath(String key) {
     return CONFIG + "/" + key;
   }

@@ -37,7 +37,8 @@ public final class NetworkPolicyRenderer {
       List<NetworkPolicyPort> ports = new ArrayList<>();
       ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.BROKERS).port()));
       if (cluster.hasPasswords()) {
-        // The provisioner verifies passwords on the client listener.
+        // Also allow the client listener, because the provisioner connects to it to verify
+        // passwords.
         ports.add(tcpPort(cluster.mostSecureListener(Listener.Purpose.CLIENTS).port()));
       }
       rules.add(new NetworkPolicyIngressRule(List.of(podSelectorPeer(provision)), ports));
@@ -97,7 +98,8 @@ public final class NetworkPolicyRenderer {
   private static List<NetworkPolicyPeer> clientPeers(Cluster cluster, LabelSelector nodes) {
     List<NetworkPolicyPeer> clients = peersForNamespaces(cluster.clientNamespaces());
     if (!cluster.clientNamespaces().isEmpty()) {
-      // Kafka's command-line tools in the pods connect as clients.
+      // Allow the Kafka pods too, because Kafka's command-line tools in those pods connect as
+      // clients.
       clients.add(podSelectorPeer(nodes));
     }
     if (!cluster.clientNamespaces().isEmpty() && cluster.hasExporter()) {
@@ -107,8 +109,9 @@ public final class NetworkPolicyRenderer {
   }
 
   /**
-   * Returns peers for all pods in the given namespaces. A rule without peers admits every source,
-   * including pods on the host network, which no selector matches.
+   * Returns NetworkPolicy peers that match all pods in the given namespaces. If the list is empty,
+   * the resulting rule allows every source, including pods on the host network, which no selector
+   * can match.
    */
   private static List<NetworkPolicyPeer> peersForNamespaces(List<String> namespaces) {
     List<NetworkPolicyPeer> peers = new ArrayList<>();

@@ -14,11 +14,11 @@ import java.util.Map;
 
 /**
  * Converts a Kubernetes model object to a tree of maps, lists and scalars by reflection. The
- * model's field names match the API, which avoids a JSON mapper that would take longer to load than
- * the rest of {@code generate}.
+ * model's field names match the Kubernetes API, so no JSON mapper is needed. Loading a mapper would
+ * take longer than the rest of the {@code generate} goal.
  *
- * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because
- * {@code emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
+ * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because {@code
+ * emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
  */
 final class ObjectTree {
   private static final String MORE = "additionalProperties";
@@ -45,8 +45,8 @@ final class ObjectTree {
   }
 
   /**
-   * Converts a volume without reflection, which would load a class for each of about thirty volume
-   * source types.
+   * Converts a volume to a tree. This method avoids reflection, which would load a class for each
+   * of about thirty volume source types.
    */
   private static Map<String, Object> ofVolume(Volume volume) {
     Map<String, Object> tree = new LinkedHashMap<>();

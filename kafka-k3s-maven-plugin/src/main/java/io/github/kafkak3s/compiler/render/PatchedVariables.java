@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Handles environment variables that a patch adds to a container, but that the container's
- * {@code env NAME=…} command would override. Variables that hold lists are appended to the value in
- * the command; all other variables are reported.
+ * Handles environment variables that a patch adds to a container, but that the container's {@code
+ * env NAME=…} command would override. If a variable holds a list, such as {@code KAFKA_OPTS}, the
+ * patched value is appended to the value in the command. Any other overridden variable is reported
+ * as a finding.
  *
- * @param addsLists whether to append list-valued variables; false for older defaults, to avoid
- *     restarting pods
+ * @param addsLists whether to append list-valued variables; false for bundles with an older
+ *     defaults version, so that their pods do not restart
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
   /** The separator of each list-valued variable. */

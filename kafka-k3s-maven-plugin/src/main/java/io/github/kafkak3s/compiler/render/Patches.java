@@ -102,8 +102,9 @@ final class Patches {
   }
 
   /**
-   * Applies a provisioner Job patch to the Deployment or vice versa. Operations are applied
-   * individually, so an operation that fits only one kind does not block the rest.
+   * Applies a patch that targets the provisioner's Job to its Deployment, or vice versa. Operations
+   * are applied individually, so an operation that fits only one of the two kinds does not block
+   * the others.
    */
   private Map<String, Object> applyTranslated(
       Map<String, Object> object, ObjectPatch patch, boolean isDeployment) {

@@ -54,9 +54,9 @@ public final class Placement {
   }
 
   /**
-   * Returns the generated tolerations followed by the pool's. A pod with a node-local volume cannot
-   * run elsewhere, so it tolerates an unreachable or not-ready Kubernetes node indefinitely, unless
-   * the pool has its own toleration for that taint.
+   * Returns the generated tolerations followed by the pool's tolerations. A pod with a node-local
+   * volume cannot run elsewhere, so it tolerates an unreachable or not-ready Kubernetes node
+   * indefinitely, unless the pool has its own toleration for that taint.
    */
   static List<Object> tolerationsOf(Pool pool) {
     List<?> own = tolerationsOf(pool.spec().podFields());

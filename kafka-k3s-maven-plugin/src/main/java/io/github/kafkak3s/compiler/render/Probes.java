@@ -17,12 +17,15 @@ import io.github.kafkak3s.manifests.nodes.InSyncProbe;
  * quorum state. In a multi-broker cluster, a broker is ready only when its replicas are in sync.
  */
 public final class Probes {
-  /** The assumed read rate of a slow disk, 100 MiB/s. Multiple volumes are read in parallel. */
+  /**
+   * The assumed read rate of a slow disk, 100 MiB/s. The rate applies per volume, because Kafka
+   * reads multiple volumes in parallel.
+   */
   private static final int MEBIBYTES_PER_MINUTE = 6000;
 
   /**
-   * Matches {@code initial.broker.registration.timeout.ms}, after which a broker without a quorum
-   * exits.
+   * The time that a broker waits for the quorum before it exits. It must equal {@code
+   * initial.broker.registration.timeout.ms}.
    */
   private static final int MINUTES_TO_REGISTER = 10;
 
@@ -38,14 +41,15 @@ public final class Probes {
   private Probes() {}
 
   /**
-   * Returns the startup probe, which waits 15 minutes, or longer for large volumes. Before opening
-   * a port, a broker recovers the tail of each partition, or the whole log after some crashes, and
-   * registers with the quorum.
+   * Returns the startup probe, which waits 15 minutes, or longer for large volumes. The wait is
+   * long because a broker opens its ports only after it has registered with the quorum and
+   * recovered the end of each partition's log (or, after some crashes, the whole log).
    */
   static Probe startupProbe(Cluster cluster, Pool pool) {
     int minutes = 15;
     long reading = Quantity.of(pool.storage().size()).mebibytes() / MEBIBYTES_PER_MINUTE;
-    // Grow in doubling steps, so that a small volume expansion does not restart the pods.
+    // Increase the timeout by doubling it, so that a small volume expansion usually leaves the
+    // probe unchanged and does not restart the pods.
     while (minutes < reading + MINUTES_TO_REGISTER && minutes < MAX_MINUTES) {
       minutes *= 2;
     }

@@ -19,8 +19,8 @@ public final class ProgramRenderer {
   }
 
   /**
-   * Returns the jar that a cluster runs: the released jar from the committed bundle if the bundle
-   * keeps one, otherwise the current jar.
+   * Returns the jar that a cluster runs. This is the jar of an earlier plugin release if the
+   * committed bundle still uses it, and the current jar otherwise.
    */
   public static Program.Jar selectJar(Cluster cluster, Program program) {
     Program.Jar kept = cluster.defaults().releasedJars().get(program);
@@ -47,7 +47,10 @@ public final class ProgramRenderer {
         || cluster.security().isPresent();
   }
 
-  /** Returns the comment for the file of a program's ConfigMap; empty for other objects. */
+  /**
+   * Returns the header comment for the manifest file of a program's ConfigMap, or an empty string
+   * for any other object.
+   */
   static String fileHeaderComment(Map<String, Object> object) {
     if (YamlTrees.valueAt(object, "metadata", "annotations", SHA_256) == null) {
       return "";

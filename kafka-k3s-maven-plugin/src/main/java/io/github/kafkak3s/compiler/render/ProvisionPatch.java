@@ -48,8 +48,8 @@ final class ProvisionPatch {
     if (operation.value() instanceof Map<?, ?> map
         && path.startsWith(TEMPLATE + "metadata/")
         && path.indexOf('/', (TEMPLATE + "metadata/").length()) < 0) {
-      // Add entries individually: replacing all labels or annotations would remove required
-      // entries.
+      // Add the entries one by one, because replacing the whole map would remove required labels or
+      // annotations.
       List<PatchOperation> each = new ArrayList<>();
       map.forEach((key, value) -> each.add(new PatchOperation(
           operation.place(),

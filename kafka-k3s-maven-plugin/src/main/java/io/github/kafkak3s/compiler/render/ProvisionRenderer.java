@@ -20,12 +20,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Renders the provisioner, which applies topics and users to the running cluster: the desired
- * state, the jar, and a Deployment that runs it in the Kafka image.
+ * Renders the provisioner, which applies topics and users to the running cluster. It consists of
+ * the desired state, the jar, and a Deployment that runs the jar in the Kafka image.
  *
- * <p>An init container applies topics and users, so the pod is ready once they exist. It runs on
- * every state change, including a rollback, for which a completed Job would not run again. The
- * container {@code mover} then moves replicas, for hours if necessary, without affecting readiness.
+ * <p>An init container applies the topics and users, so the pod is ready once they exist. It runs
+ * whenever the desired state changes, even on a rollback, when a completed Job would not run again.
+ * The {@code mover} container then moves replicas, for hours if necessary, without affecting
+ * readiness.
  */
 public final class ProvisionRenderer {
   public static final String CONTAINER = "provision";
@@ -48,7 +49,10 @@ public final class ProvisionRenderer {
     return cluster.name() + "-provision";
   }
 
-  /** Returns the name of the ConfigMap for a zero-based part of the desired state. */
+  /**
+   * Returns the name of the ConfigMap that holds one part of the desired state. Parts are numbered
+   * from 0.
+   */
   static String stateName(Cluster cluster, int part) {
     return name(cluster) + (part == 0 ? "" : "-" + (part + 1));
   }
@@ -96,9 +100,9 @@ public final class ProvisionRenderer {
     PodSpec pod = renderPodSpec(cluster, states, programName(cluster));
     pod.setInitContainers(List.of(provision));
     pod.setContainers(List.of(idle, renderMoverContainer(cluster)));
-    // The bootstrap host name has four dots. With the default ndots of 5, the musl resolver tries
-    // the Kubernetes node's search domains first, and gives up if one of them answers without a
-    // record.
+    // Lower ndots, because the bootstrap host name has only four dots. With the default of 5, the
+    // musl resolver tries the Kubernetes node's search domains first, and gives up if one of them
+    // answers without a record.
     PodDNSConfig dns = new PodDNSConfig();
     dns.setOptions(List.of(new PodDNSConfigOption("ndots", "2")));
     pod.setDnsConfig(dns);

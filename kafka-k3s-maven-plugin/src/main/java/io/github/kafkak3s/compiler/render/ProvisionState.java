@@ -29,8 +29,9 @@ public final class ProvisionState {
   private ProvisionState() {}
 
   /**
-   * Splits the desired state across ConfigMaps. {@code kubectl apply} and Argo CD copy each object
-   * into an annotation, and annotations are limited to 256 KiB.
+   * Splits the desired state into parts that each fit into a ConfigMap. The parts must be small,
+   * because {@code kubectl apply} and Argo CD copy each object into an annotation, and annotations
+   * are limited to 256 KiB.
    */
   static List<String> splitIntoParts(Cluster cluster) {
     List<String> parts = new ArrayList<>();

@@ -150,8 +150,8 @@ public final class Renderer {
   }
 
   /**
-   * Adds an object with its content hash appended to its name, and returns that name. The file name
-   * and patch targets use the name without the hash.
+   * Appends the object's content hash to its name, adds the object and returns the new name. The
+   * file name and patch targets use the name without the hash.
    */
   private String addWithHashedName(HasMetadata object) {
     Map<String, Object> tree =
@@ -175,7 +175,7 @@ public final class Renderer {
     return ConfigChecksum.of(cluster, pool, map, patched, compatibility.checksumsFormatScript());
   }
 
-  /** Adds an object in a file named after it. */
+  /** Adds an object to the bundle, in a file that is named after the object. */
   private void add(HasMetadata object) {
     add(object.getMetadata().getName(), object);
   }

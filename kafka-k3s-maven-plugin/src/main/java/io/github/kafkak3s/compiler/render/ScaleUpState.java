@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Writes the provisioner's scale-up state: the controllers and the replication factors of
- * undeclared topics.
+ * Writes the lines of the provisioner's desired state that a scale-up needs: the controllers, and
+ * the replication factors of topics that kafka.yaml does not declare.
  */
 final class ScaleUpState {
   private static final String JOINS = "controller.quorum.auto.join.enable";
@@ -17,8 +17,9 @@ final class ScaleUpState {
   private ScaleUpState() {}
 
   /**
-   * Appends a line for each controller that may need to join, with its address unless it joins
-   * automatically, and a line for each topic category.
+   * Appends a line for each controller of a dynamic quorum, with the controller's address unless it
+   * joins automatically. Then appends the default replication factor and the replication factors of
+   * the internal topics.
    */
   static void appendState(Cluster cluster, StringBuilder text) {
     List<ClusterNode> controllers = cluster.hasDynamicQuorum() ? cluster.controllers() : List.of();

@@ -38,8 +38,8 @@ final class ServiceRenderer {
   }
 
   /**
-   * Selects all brokers, including unready brokers that are catching up but can serve clients.
-   * Otherwise new clients would find no broker after a full outage.
+   * Makes a Service select all brokers, including unready brokers that are catching up but can
+   * serve clients. Otherwise new clients would find no broker after a full outage.
    */
   static void selectBrokers(Cluster cluster, ServiceSpec spec) {
     spec.setSelector(Labels.kafkaNodeMatchLabels(cluster, Optional.of(Role.BROKER)));

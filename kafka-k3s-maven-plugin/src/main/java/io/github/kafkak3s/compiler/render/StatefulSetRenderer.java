@@ -21,8 +21,8 @@ final class StatefulSetRenderer {
     StatefulSetSpec spec = new StatefulSetSpec();
     spec.setServiceName(ServiceRenderer.headlessName(cluster));
     spec.setReplicas(pool.nodes().size());
-    // With OrderedReady, the first pod would wait forever for a quorum whose other pods do not
-    // exist yet.
+    // Start the pods in parallel. With OrderedReady, the first pod would wait forever for a quorum
+    // whose other pods do not exist yet.
     spec.setPodManagementPolicy("Parallel");
     RollingUpdateStatefulSetStrategy all = new RollingUpdateStatefulSetStrategy();
     all.setPartition(0);

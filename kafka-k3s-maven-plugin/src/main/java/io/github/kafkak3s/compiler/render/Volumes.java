@@ -27,11 +27,12 @@ import java.util.Map;
 
 /**
  * Renders pod volumes and mounts. Kafka pods get the config, the PVCs and two size-limited scratch
- * directories. The root file system is read-only; neither image's tools write anywhere else.
+ * directories. The root file system is read-only, because the tools in the Apache and Confluent
+ * images write only to these volumes.
  *
  * <p>Kafka reads a per-pod copy of the ConfigMap, because an updated ConfigMap can refer to mounts
  * that a pod lacks until it restarts. The init container reads the ConfigMap directly, so a pod
- * that fails there picks up a corrected config.
+ * whose init container fails picks up a corrected config.
  */
 public final class Volumes {
   public static final String COPY = "config-copy";
@@ -63,7 +64,10 @@ public final class Volumes {
     return volumes;
   }
 
-  /** Returns the pool's ConfigMap, together with {@code node.jar} if the pool runs it. */
+  /**
+   * Returns the volume with the pool's ConfigMap, which also contains {@code node.jar} if the
+   * pool's pods run it.
+   */
   private static Volume poolConfigVolume(Cluster cluster, Pool pool) {
     if (!ProgramRenderer.needsNodeJar(cluster, pool)) {
       return configMapVolume(CONFIG, pool.configMapName());
@@ -192,7 +196,10 @@ public final class Volumes {
     return createVolume(PASSWORDS, "projected", Map.of("sources", sources));
   }
 
-  /** Creates a volume with an untyped source, to avoid loading the source's model class. */
+  /**
+   * Creates a volume whose source is given as a map, to avoid loading the Kubernetes model class of
+   * the source.
+   */
   static Volume createVolume(String name, String kind, Map<String, Object> source) {
     Volume volume = new Volume();
     volume.setName(name);
@@ -224,7 +231,8 @@ public final class Volumes {
     for (String name : pool.storage().claimNames()) {
       PersistentVolumeClaim claim = renderPvcTemplate(name, pool.storage());
 
-      // Include the default status, because kubectl apply compares the list as a whole.
+      // Include the default status, because kubectl apply compares the list of PVC templates as a
+      // whole and would otherwise detect a change.
       PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatus();
       status.setPhase("Pending");
       claim.setStatus(status);

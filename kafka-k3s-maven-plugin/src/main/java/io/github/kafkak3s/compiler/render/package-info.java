@@ -1,5 +1,6 @@
 /**
  * Renders a resolved cluster as Kubernetes objects, with one side-effect-free renderer per kind,
- * then applies the user's JSON patches. The result is plain trees; no files are read or written.
+ * then applies the user's JSON patches. The objects are returned as trees of maps, lists and
+ * scalars; no files are read or written.
  */
 package io.github.kafkak3s.compiler.render;

@@ -28,7 +28,10 @@ final class ClusterSecrets {
   static final String KEY = "tls.key";
   private static final String TLS = "kubernetes.io/tls";
 
-  /** The path at which clients must mount the CA certificate if their Secret does not have it. */
+  /**
+   * The path at which a client must mount the CA certificate if the client's Secret does not
+   * contain it.
+   */
   private static final String MOUNTED_CA = "/etc/kafka-ca/ca.crt";
 
   private final Cluster cluster;
@@ -50,8 +53,8 @@ final class ClusterSecrets {
   }
 
   /**
-   * Returns the name of the Secret with the CA certificate and key. It is created first, and a
-   * cert-manager issuer can use it unchanged.
+   * Returns the name of the Secret with the CA certificate and key. This Secret is created before
+   * the others, and a cert-manager issuer can use it unchanged.
    */
   String caSecretName() {
     return cluster.name() + "-ca";
@@ -62,14 +65,14 @@ final class ClusterSecrets {
     return security.secretName();
   }
 
-  /** Returns the kubectl command that exports these Secrets from the running cluster. */
+  /** Returns the kubectl command that exports the Secrets from the running cluster. */
   String fetchSecretsCommand() {
     Set<String> names = new LinkedHashSet<>();
     if (needsOwnCa()) {
       names.add(caSecretName());
     }
-    // Every TLS cluster has the brokers' certificate Secret, so an empty kubectl result means that
-    // the kubectl context is wrong.
+    // Always request the brokers' certificate Secret. Every TLS cluster has it, so an empty result
+    // means that the kubectl context is wrong.
     names.add(nodeSecretName());
     names.addAll(secretNamesExceptCa());
     return "kubectl -n %s get secret --ignore-not-found -o yaml %s"
@@ -125,7 +128,10 @@ final class ClusterSecrets {
         && !name.equals(security.secretName());
   }
 
-  /** Returns the namespace that needs a copy of each user Secret, by Secret name. */
+  /**
+   * Returns a map from the name of a user's Secret to the other namespace that needs a copy of that
+   * Secret.
+   */
   Map<String, String> copyNamespacesBySecret() {
     Map<String, String> copies = new LinkedHashMap<>();
     for (User user : security.presentUsers()) {
@@ -146,10 +152,9 @@ final class ClusterSecrets {
    * Generates a Secret manifest.
    *
    * @param name a name from {@link #secretNamesExceptCa}
-   * @param authority the CA that signs its certificates; empty if cert-manager does
+   * @param authority the CA that signs the Secret's certificates; empty if cert-manager issues them
    * @param issuerCa the CA certificates of cert-manager's issuer as PEM, if they are known
    * @param ownPassword the user's password; empty to generate a random password
-   * @return the manifest
    */
   String generateManifest(
       String name,
@@ -224,7 +229,8 @@ final class ClusterSecrets {
         Map<String, String> options = new LinkedHashMap<>(client);
         options.put("bootstrap.servers", exposure.host() + ":" + exposure.port());
         if (exposure.certificate().isPresent()) {
-          // This listener's certificate is signed by a CA in the client's default truststore.
+          // Remove the truststore settings, because this listener has its own certificate, which
+          // the client's default truststore is expected to trust.
           options.keySet().removeIf(option -> option.startsWith("ssl.truststore."));
         }
         data.putAll(new ClientOptions(options).renderClientFiles(listener.portName()));
@@ -233,7 +239,10 @@ final class ClusterSecrets {
     return data;
   }
 
-  /** Adds OAuth client files for users that also have a password. */
+  /**
+   * Adds the client files for OAuth authentication to a user's Secret, if a client listener accepts
+   * tokens.
+   */
   private void addTokenClient(String user, Map<String, String> client, Map<String, String> data) {
     cluster.listenersFor(Listener.Purpose.CLIENTS).stream()
         .filter(security::acceptsTokens)

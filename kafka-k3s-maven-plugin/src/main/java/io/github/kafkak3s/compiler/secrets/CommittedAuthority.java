@@ -26,8 +26,9 @@ import java.util.Set;
  */
 public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
   /**
-   * Reads the committed state. For clusters that predate the certificate file, {@code bootstrap:
-   * false} or an encrypted Secret in Git shows that a CA exists.
+   * Reads the state of the CA from the committed files. Older clusters have no committed CA
+   * certificate; for them, {@code bootstrap: false} or an encrypted Secret in Git shows that a CA
+   * exists.
    *
    * @param bundle the cluster's manifests
    * @param output the directory of the bundles

@@ -51,7 +51,8 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
       String secret = secrets.read(name);
       Properties options = SecretManifest.readClientProperties(secret);
       for (String option : new TreeSet<>(options.stringPropertyNames())) {
-        // putIfAbsent keeps the forwarded ports in bootstrap.servers.
+        // Use putIfAbsent, so that the Secret's bootstrap.servers does not replace the forwarded
+        // addresses.
         (option.startsWith("ssl.") ? tls : client).putIfAbsent(option, options.getProperty(option));
       }
       addTrustedCa(tls, secret, cluster.security().orElseThrow(), secrets);
@@ -82,8 +83,9 @@ public record ForwardedClient(ClientOptions client, Map<String, String> tls) {
   }
 
   /**
-   * Adds the CA if the client properties only refer to a mounted file, as with cert-manager. Falls
-   * back to the CA in the brokers' Secret.
+   * Adds the CA certificate to the TLS properties if they only refer to a mounted CA file, as they
+   * do with cert-manager. The certificate is read from the client's Secret or, if it is missing
+   * there, from the brokers' Secret.
    */
   private static void addTrustedCa(
       Map<String, String> tls, String secret, Security security, Secrets secrets)

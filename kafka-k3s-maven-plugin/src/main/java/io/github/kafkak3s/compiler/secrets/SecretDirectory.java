@@ -31,14 +31,14 @@ public final class SecretDirectory {
   private final CommittedAuthority committed;
 
   /**
-   * The outcome of generating Secrets.
+   * The result of generating Secrets.
    *
    * @param written the Secrets that were created
    * @param kept the Secrets that already existed
    * @param newAuthority the name of the CA Secret, if it was created
    * @param isCommittable whether the public CA certificate was written and should be committed
    * @param untrusted existing Secrets that trust a different CA
-   * @param inconsistent existing Secrets whose client files contain a different password
+   * @param inconsistent existing Secrets whose client files do not match their {@code password} key
    * @param lacksCa whether the client Secrets have no CA certificate, because the CA of the
    *     cert-manager issuer has not been fetched
    */
@@ -199,8 +199,8 @@ public final class SecretDirectory {
   }
 
   /**
-   * Writes Secret copies for other namespaces. The file names cannot collide, because Secret names
-   * have no underscore.
+   * Writes copies of the users' Secrets for other namespaces. The file name of a copy contains an
+   * underscore, so it cannot collide with the name of a Secret.
    */
   private void writeNamespaceCopies(PrivateDirectory directory, List<String> written)
       throws IOException {
@@ -284,7 +284,7 @@ public final class SecretDirectory {
           ? parsePassword(text)
           : Optional.empty();
     } catch (IOException e) {
-      // Leave an unreadable file unchanged.
+      // Treat an unreadable file as a complete Secret, so that it is not overwritten.
       return Optional.empty();
     }
   }
@@ -294,7 +294,10 @@ public final class SecretDirectory {
     return SecretManifest.read(text, "password").filter(each -> !each.startsWith("ENC["));
   }
 
-  /** Returns the Secrets whose client files have a different password than the brokers. */
+  /**
+   * Returns the Secrets in which the password in the client files differs from the {@code password}
+   * key.
+   */
   private List<String> inconsistent(List<String> names) throws IOException {
     List<String> inconsistent = new ArrayList<>();
     for (String name : names) {

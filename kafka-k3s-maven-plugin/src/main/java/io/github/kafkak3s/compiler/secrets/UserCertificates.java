@@ -20,8 +20,8 @@ import java.util.Optional;
 /**
  * Generates the manifests for users whose client certificates are issued by cert-manager. Each user
  * gets a Secret with the client config files, and a Certificate that makes cert-manager add the
- * private key, the certificate and the CA to that Secret. cert-manager preserves the other keys of
- * an existing Secret.
+ * private key, the certificate and the CA to that Secret. This works because cert-manager preserves
+ * the other keys of an existing Secret.
  *
  * <p>The manifests contain nothing confidential. They are not part of the bundle, because a
  * client's namespace may not exist yet or may belong to another team.
@@ -55,7 +55,10 @@ public record UserCertificates(Cluster cluster) {
     return new ArrayList<>(files.keySet());
   }
 
-  /** Returns the users' namespaces in which the issuer cannot sign, because it is namespaced. */
+  /**
+   * Returns the users' namespaces in which the issuer cannot sign certificates. An Issuer, unlike a
+   * ClusterIssuer, works only in its own namespace.
+   */
   public List<String> namespacesWithoutIssuer() {
     return cluster.security().flatMap(Security::issuer).orElseThrow().isNamespaced()
         ? users().stream()

@@ -13,7 +13,7 @@ public enum Authentication {
   /** A token from an OpenID Connect provider. */
   OAUTH;
 
-  /** Returns the value as written in kafka.yaml. */
+  /** Returns the value as written in kafka.yaml, such as {@code mutual-tls}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -24,15 +24,15 @@ public final class BackupSpec extends Fields<BackupSpec> {
       "secret",
       FieldTypes.DNS_NAME,
       "none",
-      "A Secret with restic's environment variables for the storage, such as `AWS_ACCESS_KEY_ID`"
-          + " and `AWS_SECRET_ACCESS_KEY`.");
+      "The name of a Secret with the environment variables that restic needs to access the"
+          + " storage, such as `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`.");
   public static final Field<BackupSpec, String> EVERY = SHAPE.optional(
       "every",
       Types.oneOf("5m", "10m", "15m", "30m", "1h", "2h", "3h", "6h", "12h", "24h", NEVER),
       "1h",
       "1h",
-      "The interval between two backups of each broker. Use `never` for a cluster that only"
-          + " restores.");
+      "How often each broker is backed up. Use `never` if the cluster only restores from the"
+          + " repository.");
   public static final Field<BackupSpec, String> KEEP = SHAPE.optional(
       "keep",
       Types.text("a number of days such as 14d", "[1-9][0-9]{0,3}d"),
@@ -51,7 +51,8 @@ public final class BackupSpec extends Fields<BackupSpec> {
       Types.text("an image with a tag or digest", MetricsSpec.IMAGE_PATTERN),
       DEFAULT_IMAGE,
       DEFAULT_IMAGE,
-      "An image with a statically linked restic 0.17.1 or later in `/usr/bin`, and with `cp`.");
+      "The restic image. It must contain `cp`, and a statically linked restic 0.17.1 or later in"
+          + " `/usr/bin`.");
   public static final Field<BackupSpec, Resources> RESOURCES = SHAPE.optional(
       "resources",
       Resources.SHAPE,
@@ -94,9 +95,17 @@ public final class BackupSpec extends Fields<BackupSpec> {
         new RecordType<>("CPU and memory of the backup pods", Resources::new);
 
     public static final Field<Resources, Map<String, Located<Quantity>>> REQUESTS = SHAPE.optional(
-        "requests", AMOUNTS, Map.of(), "cpu 100m; memory 256Mi", "Merged with the default by key.");
+        "requests",
+        AMOUNTS,
+        Map.of(),
+        "cpu 100m; memory 256Mi",
+        "The resource requests of the backup pods. Omitted resources keep their defaults.");
     public static final Field<Resources, Map<String, Located<Quantity>>> LIMITS = SHAPE.optional(
-        "limits", AMOUNTS, Map.of(), "memory 1Gi", "Merged with the default by key.");
+        "limits",
+        AMOUNTS,
+        Map.of(),
+        "memory 1Gi",
+        "The resource limits of the backup pods. Omitted resources keep their defaults.");
 
     private Resources(Values values) {
       super(values);

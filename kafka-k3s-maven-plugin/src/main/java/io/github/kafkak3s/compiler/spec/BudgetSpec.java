@@ -22,11 +22,11 @@ public record BudgetSpec(Kind kind, OptionalInt number) {
     AUTO,
     /** Set explicitly in kafka.yaml. */
     NUMBER,
-    /** No budget is emitted. */
+    /** No PodDisruptionBudget is generated. */
     NONE
   }
 
-  /** The default. */
+  /** The default value, {@code auto}. */
   static final BudgetSpec AUTO = new BudgetSpec(Kind.AUTO, OptionalInt.empty());
 
   static final ValueType<BudgetSpec> TYPE = new Type();

@@ -3,7 +3,9 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** {@code expose}: external access to a listener, for clients outside of Kubernetes. */
+/**
+ * The {@code expose} section of a listener, which configures access for clients outside Kubernetes.
+ */
 public final class ExposeSpec extends Fields<ExposeSpec> {
   static final RecordType<ExposeSpec> SHAPE = new RecordType<>("external access", ExposeSpec::new);
 
@@ -11,9 +13,10 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
       "type",
       Types.choice(typesByYamlName()),
       "How clients reach the brokers. `NodePort` opens ports from 30000 upwards on every"
-          + " Kubernetes node. `LoadBalancer` opens any ports on every node through K3s ServiceLB"
-          + " or, with `target.loadBalancer: other`, gives each broker its own address. `Traefik`"
-          + " uses one port and a host name per broker, and requires `tls`.");
+          + " Kubernetes node. `LoadBalancer` opens ports of your choice on every node through"
+          + " K3s ServiceLB; with `target.loadBalancer: other`, it gives each broker its own"
+          + " address instead. `Traefik` uses one shared port and a separate host name for each"
+          + " broker, and requires `tls`.");
   public static final Field<ExposeSpec, String> HOST = SHAPE.required(
       "host",
       FieldTypes.HOST,
@@ -24,8 +27,8 @@ public final class ExposeSpec extends Fields<ExposeSpec> {
       "port",
       Types.integer(1, 65535),
       "443 for `Traefik`; the listener's port for `LoadBalancer`",
-      "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker"
-          + " uses this port + 1 + its node id.");
+      "The bootstrap port. Required for `NodePort`. If brokers share a host, each broker uses the"
+          + " port `<port> + 1 + <node id>`.");
 
   private ExposeSpec(Values values) {
     super(values);

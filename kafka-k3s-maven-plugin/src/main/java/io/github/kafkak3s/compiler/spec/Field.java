@@ -9,11 +9,10 @@ import java.util.Optional;
  * @param <M> the section that contains the field
  * @param <T> the type of the parsed value
  * @param name the YAML key
- * @param type the accepted values
- * @param required whether the field is mandatory
+ * @param type the type that parses and validates the value
  * @param fallback the default value, if it is constant
  * @param defaultWords a human-readable description of the default; empty for a required field
- * @param doc a description of one or two sentences
+ * @param doc the field's description for the reference page and the JSON Schema
  */
 public record Field<M, T>(
     String name,

@@ -36,7 +36,7 @@ final class FieldTypes {
       LABEL,
       63);
 
-  /** A DNS subdomain: labels with dots between them, at most 253 characters. */
+  /** A DNS subdomain: DNS labels separated by dots, at most 253 characters in total. */
   static final ValueType<String> DNS_NAME = Types.name(
       "a DNS name",
       "lower-case letters, digits, inner hyphens and dots, at most 253 characters",

@@ -49,7 +49,9 @@ public abstract class Fields<M> {
             false);
   }
 
-  /** Returns the value of a required or defaulted field, without its source location. */
+  /**
+   * Returns the value of a field that is required or has a default, without its source location.
+   */
   public final <T> T value(Field<M, T> field) {
     return get(field).value();
   }
@@ -60,15 +62,15 @@ public abstract class Fields<M> {
   }
 
   /** Returns a field's value, or empty if the field is omitted. */
-  @SuppressWarnings(
-      "unchecked") // the cast is safe, because the value was parsed by the field's own type
+  // The cast is safe, because the value was parsed by the field's own type.
+  @SuppressWarnings("unchecked")
   public final <T> Optional<Located<T>> find(Field<M, T> field) {
     return Optional.ofNullable((Located<T>) values.written().get(field));
   }
 
   /**
-   * Returns the {@link PodSpecFields} that are set in this section, by name. Each value is a
-   * manifest tree, and its source location is that of the field's key.
+   * Returns the {@link PodSpecFields} that are set in this section, by name. Each value is a tree
+   * of maps, lists and scalars, paired with the source location of the field's key.
    */
   public final Map<String, Located<Object>> podFields() {
     Map<String, Located<Object>> fields = new TreeMap<>();

@@ -1,7 +1,8 @@
 package io.github.kafkak3s.compiler.spec;
 
 /**
- * {@code guarantees}: how many simultaneous failures the cluster must survive. Used by lint only.
+ * The {@code guarantees} section, which declares how many simultaneous failures the cluster must
+ * survive. Only the linter uses it.
  */
 public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
   static final RecordType<GuaranteesSpec> SHAPE =
@@ -11,24 +12,24 @@ public final class GuaranteesSpec extends Fields<GuaranteesSpec> {
       "writes",
       Failures.SHAPE,
       "none",
-      "The failures during which writes with acks=all must still succeed, including writes"
-          + " to Kafka's internal topics.");
+      "How many failures the cluster must tolerate while still accepting writes with acks=all,"
+          + " including writes to Kafka's internal topics.");
   public static final Field<GuaranteesSpec, Failures> READS = SHAPE.optional(
       "reads",
       Failures.SHAPE,
       "none",
-      "The failures during which every partition must stay readable.");
+      "How many failures the cluster must tolerate while keeping every partition readable.");
   public static final Field<GuaranteesSpec, Failures> DURABILITY = SHAPE.optional(
       "durability",
       Failures.SHAPE,
       "none",
-      "The failures that must not lose acknowledged records, even if the failed nodes'"
-          + " disks are lost.");
+      "How many failures the cluster must tolerate without losing acknowledged records, even if"
+          + " the failed nodes' disks are lost.");
   public static final Field<GuaranteesSpec, Failures> CONTROL = SHAPE.optional(
       "control",
       Failures.SHAPE,
       "none",
-      "The failures during which the controller quorum must keep a majority, so that"
+      "How many failures the controller quorum must tolerate while keeping a majority, so that"
           + " leaders can be elected and topics created.");
 
   private GuaranteesSpec(Values values) {

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import java.util.List;
 
-/** {@code image}: the image of every Kafka container. */
+/** The {@code image} section, which selects the image of every Kafka container. */
 public final class ImageSpec extends Fields<ImageSpec> {
   static final RecordType<ImageSpec> SHAPE =
       new RecordType<>("the image of every Kafka container", ImageSpec::new);
@@ -14,8 +14,8 @@ public final class ImageSpec extends Fields<ImageSpec> {
           "[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?(?::[0-9]+)?(?:/[a-z0-9]+(?:[-._a-z0-9]*[a-z0-9])?)*"),
       "docker.io/apache/kafka",
       "docker.io/apache/kafka",
-      "The image registry and repository. It must end in apache/kafka or"
-          + " confluentinc/cp-kafka, but can be on any registry.");
+      "The image registry and repository. The name must end in apache/kafka or"
+          + " confluentinc/cp-kafka, but any registry is allowed.");
   public static final Field<ImageSpec, String> TAG = SHAPE.optional(
       "tag",
       Types.text("an image tag", "[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}"),

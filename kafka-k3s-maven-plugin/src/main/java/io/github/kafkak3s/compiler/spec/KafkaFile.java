@@ -11,7 +11,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
  * @param tree the merged YAML, in which each value keeps its original source location
  */
 public record KafkaFile(String environment, Metadata metadata, KafkaSpec spec, YamlMap tree) {
-  /** Returns the cluster's name; a DNS label. */
+  /** Returns the cluster's name, which is a DNS label. */
   public String name() {
     return metadata.value(Metadata.NAME);
   }

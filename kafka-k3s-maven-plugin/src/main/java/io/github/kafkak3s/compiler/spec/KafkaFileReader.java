@@ -68,8 +68,9 @@ public final class KafkaFileReader {
    * Parses the text of a kafka.yaml.
    *
    * @param file the file's display name
-   * @return one cluster per environment in file order, or a single cluster; empty if there are
-   *     errors, except for plaintext secrets, which are reported but do not stop parsing
+   * @return one cluster per environment in file order, or a single cluster if there are no
+   *     environments. The result is empty if there are errors. Plaintext secrets are an exception:
+   *     they are reported, but the clusters are still returned
    */
   public static Optional<List<KafkaFile>> read(String file, String text, Findings findings) {
     int before = findings.errorCount();
@@ -111,12 +112,12 @@ public final class KafkaFileReader {
           findings);
     }
     boolean complete = findings.errorCount() == before;
-    // Checked last, so that a plaintext secret does not hide other errors.
+    // Check for plaintext secrets last, so that they do not hide other errors.
     PlaintextSecrets.find(map, findings);
     return complete ? Optional.of(List.copyOf(files)) : Optional.empty();
   }
 
-  /** Reports a Kubernetes manifest used as kafka.yaml or appended to it. */
+  /** Reports an error and returns true if any document in kafka.yaml is a Kubernetes manifest. */
   private static boolean hasManifest(String file, List<YamlNode> documents, Findings findings) {
     for (YamlNode document : documents) {
       String version = document.textAt("apiVersion");
@@ -223,7 +224,11 @@ public final class KafkaFileReader {
     return parseCluster(entry.name(), entry.keyPlace(), merged, findings);
   }
 
-  /** Parses one cluster. {@code place} is the location of its environment name. */
+  /**
+   * Parses one cluster.
+   *
+   * @param place the source location of the cluster's environment name
+   */
   private static Optional<KafkaFile> parseCluster(
       String environment, Place place, YamlMap tree, Findings findings) {
     Optional<Document> document = Document.SHAPE.read(tree, findings);

@@ -17,9 +17,9 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "metadataVersion",
       Types.text("a metadata version such as 4.3-IV0 or 4.3", "[0-9]+\\.[0-9]+(?:-IV[0-9]+)?"),
       "the default of the Kafka release",
-      "The `metadata.version` for newly formatted disks. If the cluster has `topics`, a"
-          + " running cluster is also upgraded to this version, but never downgraded. Otherwise"
-          + " formatted disks keep their version.");
+      "The `metadata.version` for newly formatted disks. If the cluster has `topics`, a running"
+          + " cluster is also upgraded to this version, but never downgraded. Without `topics`,"
+          + " disks that are already formatted keep their version.");
   public static final Field<KafkaSpec, String> CLUSTER_ID = SHAPE.optional(
       "clusterId",
       Types.text(),
@@ -31,11 +31,11 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       Types.bool(),
       true,
       "true",
-      "Whether controllers with empty disks may form a new cluster. If false, they can"
-          + " still join a running cluster but never start a new one, even if all disks are lost."
-          + " Before Kafka 4.1, set it to false once the cluster has formed; otherwise two empty"
-          + " controllers out of three could elect a leader and erase the metadata."
-          + " Do the same on any version if a pool has only brokers.");
+      "Whether controllers with empty disks may form a new cluster. If false, they can still join"
+          + " a running cluster but never start a new one, even if all disks are lost. Before"
+          + " Kafka 4.1, set it to false once the cluster has formed; otherwise two of three"
+          + " controllers, if their disks are empty, could elect a leader and erase the metadata."
+          + " If a pool has only brokers, set it to false on later versions too.");
   public static final Field<KafkaSpec, List<Located<String>>> REFORMAT = SHAPE.optional(
       "reformat",
       Types.listOf(FieldTypes.DNS_LABEL),
@@ -68,8 +68,8 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "restart",
       Types.text(),
       "none",
-      "An arbitrary string. Changing it triggers a rolling restart of all pods, like"
-          + " `kubectl rollout restart` but through Git.");
+      "An arbitrary string. Changing it triggers a rolling restart of all pods, like `kubectl"
+          + " rollout restart` but through a Git commit.");
   public static final Field<KafkaSpec, Boolean> STOPPED = SHAPE.optional(
       "stopped",
       Types.bool(),
@@ -88,21 +88,21 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       List.of(),
       "none",
       "The broker pods whose replicas are moved to the other brokers. Drain a broker before you"
-          + " remove it or give up its disk. See [scaling.md](scaling.md).");
+          + " remove it or discard its disk. See [scaling.md](scaling.md).");
   public static final Field<KafkaSpec, RebalanceSpec> REBALANCE = SHAPE.optional(
       "rebalance",
       Types.lazy(() -> RebalanceSpec.SHAPE),
       "`{throttle: 50Mi}`",
-      "Limits the traffic of moving replicas when brokers are added or drained, or a replication"
-          + " factor is raised.");
+      "Throttles the copying of replicas when brokers are added or drained, or when a replication"
+          + " factor is increased.");
   public static final Field<KafkaSpec, Map<String, Located<ListenerSpec>>> LISTENERS =
       SHAPE.optional(
           "listeners",
           Types.mapOf(FieldTypes.LISTENER_NAME, ListenerSpec.SHAPE),
           Map.of(),
           "REPLICATION 9091, CLIENT 9092, CONTROLLER 9093",
-          "The Kafka listeners, by name. A default listener is added for brokers, clients"
-              + " or controllers if none is declared for them.");
+          "The Kafka listeners, by name. If no listener is declared for brokers, for clients or"
+              + " for controllers, a default listener is added for that purpose.");
   public static final Field<KafkaSpec, TlsSpec> TLS = SHAPE.optional(
       "tls",
       Types.lazy(() -> TlsSpec.SHAPE),
@@ -149,7 +149,8 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       "restore",
       Types.lazy(() -> RestoreSpec.SHAPE),
       "none",
-      "Restores missing topics from the repository of `backup`, once. Remove it afterwards.");
+      "Runs a one-time restore of missing topics from `backup.repository`. Remove this section"
+          + " after the restore.");
   public static final Field<KafkaSpec, NamespaceSpec> NAMESPACE = SHAPE.optional(
       "namespace",
       NamespaceSpec.SHAPE,
@@ -171,7 +172,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       BudgetSpec.TYPE,
       BudgetSpec.AUTO,
       "auto",
-      "The number of pods that a drain may evict at a time. `auto` computes it from the"
+      "The number of pods that `kubectl drain` may evict at a time. `auto` computes it from the"
           + " replication factors, min.insync.replicas and the quorum size; `none` generates no"
           + " PodDisruptionBudget.");
   public static final Field<KafkaSpec, Boolean> ADMISSION_POLICY = SHAPE.optional(
@@ -205,8 +206,8 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
       Types.listOf(Types.lazy(() -> PatchSpec.SHAPE)),
       List.of(),
       "none",
-      "JSON patches for generated objects. Use them for settings that kafka.yaml has no"
-          + " field for.");
+      "JSON patches for generated objects. Use them for settings that have no field in"
+          + " kafka.yaml.");
   public static final Field<KafkaSpec, List<Located<String>>> EXTRA_MANIFESTS = SHAPE.optional(
       "extraManifests",
       Types.listOf(Types.text()),
@@ -238,7 +239,7 @@ public final class KafkaSpec extends Fields<KafkaSpec> {
         .findFirst();
   }
 
-  /** {@code namespace}: the Namespace object. */
+  /** The {@code namespace} section, which controls whether the Namespace object is generated. */
   public static final class NamespaceSpec extends Fields<NamespaceSpec> {
     private static final RecordType<NamespaceSpec> SHAPE =
         new RecordType<>("the Namespace object", NamespaceSpec::new);

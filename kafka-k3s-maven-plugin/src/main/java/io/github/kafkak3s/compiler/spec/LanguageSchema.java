@@ -48,8 +48,8 @@ public final class LanguageSchema {
     return JsonWriter.write(schema);
   }
 
-  @SuppressWarnings(
-      "unchecked") // the cast is safe, because "properties" is always a map keyed by field name
+  // The cast is safe, because "properties" is always a map keyed by field name.
+  @SuppressWarnings("unchecked")
   private static Map<String, Object> propertiesOf(Map<String, Object> schema) {
     return (Map<String, Object>) schema.get("properties");
   }

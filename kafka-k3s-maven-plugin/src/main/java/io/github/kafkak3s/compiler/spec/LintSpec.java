@@ -15,7 +15,7 @@ public final class LintSpec extends Fields<LintSpec> {
   public static final Field<LintSpec, Map<String, Located<Decision>>> RULES = SHAPE.optional(
       "rules",
       Types.mapOf(
-          Types.text("the id or the slug of a rule", "KK[0-9]{4}|[a-z][a-z0-9-]*"), Decision.SHAPE),
+          Types.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), Decision.SHAPE),
       Map.of(),
       "none",
       "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");

@@ -14,7 +14,7 @@ public final class ListenerSpec extends Fields<ListenerSpec> {
   public static final Field<ListenerSpec, ListenerTls> TLS = SHAPE.optional(
       "tls",
       ListenerTls.TYPE,
-      "true with `spec.tls`",
+      "true if `spec.tls` is set",
       "Set to `false` for a plaintext listener in a cluster with `spec.tls`. On a listener"
           + " with `expose`, `{secret: <name>}` selects a separate certificate that external"
           + " clients trust.");
@@ -29,8 +29,8 @@ public final class ListenerSpec extends Fields<ListenerSpec> {
       "expose",
       ExposeSpec.SHAPE,
       "not exposed",
-      "Exposes this listener to clients outside Kubernetes. Clients in pods use a different"
-          + " listener.");
+      "Exposes this listener to clients outside Kubernetes. Clients inside Kubernetes use a"
+          + " different listener.");
 
   private ListenerSpec(Values values) {
     super(values);
@@ -42,7 +42,7 @@ public final class ListenerSpec extends Fields<ListenerSpec> {
     BROKERS,
     /** Producers, consumers and administrators. */
     CLIENTS,
-    /** Controllers and brokers that follow the metadata log. */
+    /** Controllers, and brokers that fetch the metadata log. */
     CONTROLLERS
   }
 }

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import java.util.Map;
 
-/** {@code logging}: log levels. */
+/** The {@code logging} section, which sets the log levels and the log format. */
 public final class LoggingSpec extends Fields<LoggingSpec> {
   /** The log levels common to log4j 1 and 2. */
   private static final ValueType<String> LEVEL =

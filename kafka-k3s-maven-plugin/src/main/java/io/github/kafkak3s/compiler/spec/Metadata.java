@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import java.util.Map;
 
-/** {@code metadata}: the names of the cluster and its objects. */
+/** The {@code metadata} section: the cluster's name, namespace, labels and annotations. */
 public final class Metadata extends Fields<Metadata> {
   static final RecordType<Metadata> SHAPE = new RecordType<>("name and namespace", Metadata::new);
 

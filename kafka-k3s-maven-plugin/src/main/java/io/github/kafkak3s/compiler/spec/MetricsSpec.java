@@ -3,14 +3,14 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code metrics}: the metrics of a cluster for Prometheus. */
+/** The {@code metrics} section, which configures the cluster's Prometheus metrics. */
 public final class MetricsSpec extends Fields<MetricsSpec> {
   private static final String NONE = "none";
   private static final String IMAGE = "docker.io/otel/opentelemetry-collector-contrib:0.146.0";
   private static final String SEGMENT = "[a-z0-9][-._a-z0-9]*";
   private static final String DIGEST = "@sha256:[0-9a-f]{64}";
 
-  /** An image with a tag or a digest. */
+  /** Matches an image reference with a tag or a digest. */
   static final String IMAGE_PATTERN =
       "%s(?::[0-9]+)?(?:/%s)*(?::[A-Za-z0-9_][-A-Za-z0-9_.]{0,127}(?:%s)?|%s)"
           .formatted(SEGMENT, SEGMENT, DIGEST, DIGEST);
@@ -42,7 +42,7 @@ public final class MetricsSpec extends Fields<MetricsSpec> {
       "podMonitor",
       Types.bool(),
       false,
-      "false: pods have `prometheus.io` annotations",
+      "false (the pods get `prometheus.io` annotations instead)",
       "Whether to generate a PodMonitor. It requires the Prometheus Operator, which K3s"
           + " does not include; without the operator the whole sync fails.");
   public static final Field<MetricsSpec, Boolean> ALERTS = SHAPE.optional(

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.spec;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code networkPolicy}: which namespaces may connect. */
+/** The {@code networkPolicy} section, which lists the namespaces that may connect. */
 public final class NetworkPolicySpec extends Fields<NetworkPolicySpec> {
   static final RecordType<NetworkPolicySpec> SHAPE =
       new RecordType<>("which namespaces may connect", NetworkPolicySpec::new);

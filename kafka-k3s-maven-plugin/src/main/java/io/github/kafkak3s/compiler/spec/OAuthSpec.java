@@ -1,6 +1,9 @@
 package io.github.kafkak3s.compiler.spec;
 
-/** {@code oauth}: the OpenID Connect provider whose tokens brokers accept. */
+/**
+ * The {@code oauth} section, which describes the OpenID Connect provider whose tokens the brokers
+ * accept.
+ */
 public final class OAuthSpec extends Fields<OAuthSpec> {
   private static final ValueType<String> URL = Types.text("a URL", "https?://[^\\s,;'\"\\\\$*]+");
 
@@ -34,12 +37,12 @@ public final class OAuthSpec extends Fields<OAuthSpec> {
   public static final Field<OAuthSpec, String> SCOPE = SHAPE.optional(
       "scope",
       Types.text("a scope", "[^'\"\\\\$;]+"),
-      "none; for Entra `<audience>/.default`",
+      "`<audience>/.default` for Entra, otherwise none",
       "The scope that clients request. Only used in the generated `client.properties`.");
   public static final Field<OAuthSpec, String> CERTIFICATE_AUTHORITY = SHAPE.optional(
       "certificateAuthority",
       Types.text(
-          "certificates in PEM",
+          "certificates in PEM format",
           "(?:\\s*-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]+-----END CERTIFICATE-----\\s*)+"),
       "Java's default truststore",
       "The CA that signed the provider's certificate. Only needed for a private CA.");

@@ -20,7 +20,7 @@ import java.util.Optional;
 /** An entry of {@code spec.patches}: JSON Patch operations (RFC 6902) for one generated object. */
 public final class PatchSpec extends Fields<PatchSpec> {
   static final RecordType<PatchSpec> SHAPE =
-      new RecordType<>("a JSON patch on one rendered object", PatchSpec::new);
+      new RecordType<>("a JSON patch for one generated object", PatchSpec::new);
 
   public static final Field<PatchSpec, Target> TARGET =
       SHAPE.required("target", Target.SHAPE, "The object to change, by kind and name.");

@@ -25,7 +25,10 @@ public final class PlaintextSecrets {
       "(?i).*(?:password|passwd|passphrase|token|secret)=[^\\s$].*";
   private static final String REFERENCE = "(?s).*\\$\\{[A-Za-z0-9_.-]+:[^}]*}.*";
 
-  /** The lower-case suffixes of secret names, used to skip the regular expression for most keys. */
+  /**
+   * The lower-case suffixes of property names that hold secrets. Checking them first avoids running
+   * the regular expression on most keys.
+   */
   private static final List<String> ENDINGS = List.of(
       "password",
       "passwd",

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The value type of a pod spec field, validated against the Kubernetes schema and parsed as a
- * manifest tree.
+ * The value type of a pod spec field. Values are validated against the Kubernetes schema and parsed
+ * into maps, lists and scalars.
  *
  * @param name the field name
  * @param strict an optional type with stricter checks than the Kubernetes schema
@@ -146,7 +146,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
   public String description() {
     return strict
         .map(ValueType::description)
-        .orElseGet(() -> describeShape(podSpecSchema().field(name).shape()) + ", as in pods");
+        .orElseGet(() -> describeShape(podSpecSchema().field(name).shape()) + ", as in a pod spec");
   }
 
   @Override

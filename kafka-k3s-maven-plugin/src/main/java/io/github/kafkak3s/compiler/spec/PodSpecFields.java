@@ -38,7 +38,7 @@ public final class PodSpecFields {
 
   private PodSpecFields() {}
 
-  /** Returns the names of all pass-through fields. */
+  /** Returns the names of all fields that are copied into pod specs. */
   public static List<String> names() {
     return ALL.stream().map(Row::name).toList();
   }

@@ -20,8 +20,8 @@ public final class PoolSpec extends Fields<PoolSpec> {
   public static final Field<PoolSpec, Integer> FIRST_NODE_ID = SHAPE.optional(
       "firstNodeId",
       Types.integer(0, 1_000_000_000),
-      "0 with one pool; required with several",
-      "The Kafka node id of the first pod. The other pods count up from it. Node ids must"
+      "0 if there is one pool; otherwise required",
+      "The Kafka node id of the first pod. The other pods get consecutive ids. Node ids must"
           + " never change.");
   public static final Field<PoolSpec, String> ZONE = SHAPE.optional(
       "zone",
@@ -42,7 +42,7 @@ public final class PoolSpec extends Fields<PoolSpec> {
   public static final Field<PoolSpec, Integer> HEAP = SHAPE.optional(
       "heap",
       FieldTypes.HEAP,
-      "half the memory limit in whole MiB, from 256m to 6g",
+      "half the memory limit in whole MiB, at least 256m and at most 6g",
       "The JVM heap size. The rest of the memory limit is left for the page cache and JVM"
           + " overhead.");
   public static final Field<PoolSpec, List<Located<String>>> JVM_OPTIONS = SHAPE.optional(
@@ -63,15 +63,16 @@ public final class PoolSpec extends Fields<PoolSpec> {
       Types.choice(Spread.values()),
       Spread.REQUIRED,
       "required",
-      "Pod anti-affinity between pods with the same role. `required` never puts two on the"
-          + " same Kubernetes node, `preferred` does so only if no other node is available, and"
-          + " `none` disables it.");
+      "Pod anti-affinity between pods with the same role. `required` never schedules two such"
+          + " pods on the same Kubernetes node, `preferred` does so only if no other node is"
+          + " available, and `none` disables anti-affinity.");
   public static final Field<PoolSpec, Integer> GRACE = SHAPE.optional(
       "terminationGracePeriodSeconds",
       Types.integer(1, 3600),
       120,
       "120",
-      "The seconds allowed for a controlled shutdown before the kubelet kills the" + " container.");
+      "The number of seconds allowed for a controlled shutdown before the kubelet kills the"
+          + " container.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_LABELS = SHAPE.optional(
       "podLabels", FieldTypes.LABELS, Map.of(), "none", "Additional labels for the pods.");
   public static final Field<PoolSpec, Map<String, Located<String>>> POD_ANNOTATIONS =
@@ -99,7 +100,7 @@ public final class PoolSpec extends Fields<PoolSpec> {
   public enum Spread {
     /** Two pods never share a Kubernetes node. */
     REQUIRED,
-    /** Two pods share a Kubernetes node only if no other is available. */
+    /** Two pods share a Kubernetes node only if no other node is available. */
     PREFERRED,
     /** No anti-affinity. */
     NONE

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.kubernetes.Quantity;
 
-/** {@code rebalance}: how replicas are copied between brokers. */
+/** The {@code rebalance} section, which throttles the copying of replicas between brokers. */
 public final class RebalanceSpec extends Fields<RebalanceSpec> {
   static final RecordType<RebalanceSpec> SHAPE =
       new RecordType<>("how replicas are moved", RebalanceSpec::new);
@@ -11,8 +11,9 @@ public final class RebalanceSpec extends Fields<RebalanceSpec> {
       "throttle",
       FieldTypes.QUANTITY,
       "50Mi",
-      "The bytes per second that each broker may receive for new replicas. It must be higher than"
-          + " the rate at which clients write to the moving partitions, or the move never ends.");
+      "The maximum rate, in bytes per second, at which each broker receives data for new"
+          + " replicas. It must be higher than the rate at which clients write to the partitions"
+          + " being moved, or the move never finishes.");
 
   private RebalanceSpec(Values values) {
     super(values);

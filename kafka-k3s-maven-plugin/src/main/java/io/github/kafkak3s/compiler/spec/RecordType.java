@@ -74,8 +74,8 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
       return Types.reportWrongType(node, "a map of fields", helpForNonMapValue(node), findings);
     }
     int before = findings.errorCount();
-    // Use an IdentityHashMap, because the JVM's first call of a record's hashCode takes longer than
-    // parsing the whole file.
+    // Use an IdentityHashMap, because the first call to a record's hashCode method takes the JVM
+    // longer than parsing the whole file.
     Map<Field<?, ?>, Located<?>> values = new IdentityHashMap<>();
     Set<String> meant = UnknownFields.report(this, map, findings);
     for (Field<M, ?> field : fields) {

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.spec;
 import io.github.kafkak3s.core.kubernetes.Quantity;
 import java.util.Map;
 
-/** {@code resources} of a pool, as in Kubernetes. */
+/** The {@code resources} section of a pool, which has the same format as in Kubernetes. */
 public final class ResourcesSpec extends Fields<ResourcesSpec> {
   private static final ValueType<Map<String, Located<Quantity>>> AMOUNTS =
       Types.mapOf(FieldTypes.LABEL_KEY, FieldTypes.QUANTITY);
@@ -16,14 +16,14 @@ public final class ResourcesSpec extends Fields<ResourcesSpec> {
           "requests",
           AMOUNTS,
           Map.of(),
-          "cpu 500m; memory 1Gi with the broker role, else 512Mi",
+          "cpu 500m; memory 1Gi for brokers, 512Mi for dedicated controllers",
           "The resource requests of the Kafka container. Omitted resources keep their"
               + " defaults.");
   public static final Field<ResourcesSpec, Map<String, Located<Quantity>>> LIMITS = SHAPE.optional(
       "limits",
       AMOUNTS,
       Map.of(),
-      "memory 1Gi with the broker role, else 512Mi",
+      "memory 1Gi for brokers, 512Mi for dedicated controllers",
       "The resource limits of the Kafka container. Omitted resources keep their defaults.");
 
   private ResourcesSpec(Values values) {

@@ -14,22 +14,23 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The {@code restore} section: one restore from the repository of {@code backup}. */
+/** The {@code restore} section, which requests a one-time restore from the backup repository. */
 public final class RestoreSpec extends Fields<RestoreSpec> {
   static final RecordType<RestoreSpec> SHAPE = new RecordType<>("a restore", RestoreSpec::new);
 
   public static final Field<RestoreSpec, String> BEFORE = SHAPE.required(
       "before",
       Types.text(
-          "a time with a zone, such as 2026-12-24T09:00:00Z",
+          "a timestamp with a time zone, such as 2026-12-24T09:00:00Z",
           "[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(?::[0-9]{2})?(?:Z|[-+][0-9]{2}:[0-9]{2})"),
-      "The newest backups before this time are restored. Choose a time before the loss.");
+      "The newest backups taken before this time are restored. Choose a time before the data was"
+          + " lost.");
   public static final Field<RestoreSpec, Map<String, Located<Target>>> TOPICS = SHAPE.optional(
       "topics",
       Types.mapOf(TopicSpec.NAME, Target.SHAPE),
       Map.of(),
-      "all topics of the backup",
-      "The topics to restore, by their names in the backup: `{orders: {}}`.");
+      "all topics in the backup",
+      "The topics to restore, keyed by their names in the backup, such as `{orders: {}}`.");
   public static final Field<RestoreSpec, String> FROM = SHAPE.optional(
       "from",
       Types.text(
@@ -41,8 +42,8 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
       Types.bool(),
       false,
       "false",
-      "Whether to restore a topic even if its retention deletes some of the records at once, or if"
-          + " some of its partitions have no backup.");
+      "Whether to restore a topic even if its retention settings would immediately delete some of"
+          + " the records, or if some of its partitions have no backup.");
 
   private RestoreSpec(Values values) {
     super(values);
@@ -52,7 +53,9 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
     return OffsetDateTime.parse(value(BEFORE)).toInstant();
   }
 
-  /** Returns the new name of each listed topic, by its name in the backup. */
+  /**
+   * Returns a map from the name of each listed topic in the backup to its name after the restore.
+   */
   public SortedMap<String, String> newNames() {
     SortedMap<String, String> names = new TreeMap<>();
     value(TOPICS)
@@ -100,7 +103,8 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
         "as",
         TopicSpec.NAME,
         "the same name",
-        "The name of the restored topic. Consumer group offsets are not restored for a new name.");
+        "The name of the restored topic. Consumer group offsets are not restored if the topic is"
+            + " renamed.");
 
     private Target(Values values) {
       super(values);

@@ -2,7 +2,7 @@ package io.github.kafkak3s.compiler.spec;
 
 import io.github.kafkak3s.core.kubernetes.Quantity;
 
-/** {@code storage} of a pool: the volumes of each pod. */
+/** The {@code storage} section of a pool, which describes the volumes of each pod. */
 public final class StorageSpec extends Fields<StorageSpec> {
   /** The allowed values of {@code logDir}. */
   public static final String LOG_DIR_PATTERN =
@@ -14,8 +14,8 @@ public final class StorageSpec extends Fields<StorageSpec> {
   public static final Field<StorageSpec, Quantity> SIZE = SHAPE.required(
       "size",
       FieldTypes.QUANTITY,
-      "The size of each volume. It also extends the 15-minute startup probe if reading a"
-          + " full volume at 100 MiB/s after a crash would take longer.");
+      "The size of each volume. The startup probe waits 15 minutes, or longer if the volume is so"
+          + " large that recovering it at 100 MiB/s after a crash needs more time.");
   public static final Field<StorageSpec, String> CLASS = SHAPE.optional(
       "class",
       FieldTypes.DNS_NAME,
@@ -33,7 +33,7 @@ public final class StorageSpec extends Fields<StorageSpec> {
       "logDir",
       Types.text(
           "a directory such as data, kafka/data or kafka-log<id>, or a dot", LOG_DIR_PATTERN),
-      "none: new volumes",
+      "none (the volumes are new)",
       "The existing log directory on each volume. Set it only to reuse the volumes of"
           + " another installation. `<id>` is replaced by the node id, and `.` means the volume"
           + " root (see taking-over-disks.md).");

@@ -3,7 +3,7 @@ package io.github.kafkak3s.compiler.spec;
 /** The {@code tls} section: the source of the brokers' and controllers' certificate. */
 public final class TlsSpec extends Fields<TlsSpec> {
   static final RecordType<TlsSpec> SHAPE =
-      new RecordType<>("the certificate: secret or certManager", TlsSpec::new);
+      new RecordType<>("the certificate, from either secret or certManager", TlsSpec::new);
 
   public static final Field<TlsSpec, String> SECRET = SHAPE.optional(
       "secret",

@@ -28,7 +28,7 @@ public final class TolerationSpec extends Fields<TolerationSpec> {
       "tolerationSeconds",
       Types.integer(0, Integer.MAX_VALUE),
       "forever",
-      "How long a NoExecute taint is tolerated.");
+      "The number of seconds for which a NoExecute taint is tolerated.");
 
   private TolerationSpec(Values values) {
     super(values);

@@ -79,7 +79,11 @@ public final class TopicSpec extends Fields<TopicSpec> {
       return Optional.of(name);
     }
 
-    /** Suggests a valid name if only separators need replacing. */
+    /**
+     * Returns help for an invalid topic name. The help explains that wildcards are not allowed, or
+     * suggests a name with hyphens in place of invalid separators. Returns an empty string if
+     * neither applies.
+     */
     private static String suggestValidName(String name) {
       if (name.matches("[a-zA-Z0-9._-]{0,249}\\*")) {
         return "write the whole name of each topic. A prefix belongs to the ACLs of a user: reads: [%s]"

@@ -67,7 +67,8 @@ final class Types {
   }
 
   /**
-   * A string type. The pattern is compiled on use, because a typical file needs few of the types.
+   * A string type. The pattern is compiled only when it is needed, because a typical file uses few
+   * of the types.
    */
   private record Text(String name, String definition, String pattern, Rule rule, int maxLength)
       implements ValueType.Scalar<String> {
@@ -256,7 +257,7 @@ final class Types {
 
     @Override
     public String describeForReferencePage(Map<String, String> types) {
-      return "a list, each " + item.describeForReferencePage(types);
+      return "a list; each item is " + item.describeForReferencePage(types);
     }
 
     @Override
@@ -265,7 +266,7 @@ final class Types {
     }
   }
 
-  /** A map with user-defined keys. Each value's source location is its key. */
+  /** A map with user-defined keys. Each value gets the source location of its key. */
   static <T> ValueType<Map<String, Located<T>>> mapOf(ValueType<String> key, ValueType<T> value) {
     return new MapOf<>(key, value);
   }
@@ -310,8 +311,8 @@ final class Types {
     }
 
     /**
-     * Reports a field that is not indented below an entry name, and returns whether such a field
-     * was found.
+     * Reports a field that is not indented below the name of a map entry, such as {@code replicas}
+     * directly under {@code nodePools}. Returns whether such a field was found.
      */
     private boolean reportsMissingIndentation(YamlMap map, Findings findings) {
       YamlMap.Entry named = null;

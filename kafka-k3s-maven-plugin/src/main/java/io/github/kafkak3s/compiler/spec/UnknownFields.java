@@ -40,8 +40,8 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
       List.of("apiVersion", "kind", "metadata", "spec", KafkaFileReader.ENVIRONMENTS);
 
   /**
-   * Reports the unknown fields. Returns the fields that were probably intended, which should not
-   * also be reported as missing.
+   * Reports the unknown fields. Returns the names of the fields that the user probably meant, so
+   * that the caller does not also report them as missing.
    */
   static Set<String> report(RecordType<?> shape, YamlMap map, Findings findings) {
     List<String> names = shape.fieldNames();
@@ -94,8 +94,8 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   /**
-   * Returns the key of this map if it is a {@code spec} field that is mistakenly indented under
-   * {@code nodePools}, where it looks like a pool.
+   * Detects a {@code spec} field that is mistakenly indented under {@code nodePools}, where it
+   * looks like a pool. Returns the field's name if this map is the value of such a field.
    */
   private Optional<String> findOverIndentedSpecField() {
     List<String> path = JsonPointer.tokens(map.pointer());

@@ -20,7 +20,7 @@ public final class UserSpec extends Fields<UserSpec> {
 
   private static final ValueType<List<Located<String>>> PATTERNS = Types.listOf(Types.text(
       "a name or prefix",
-      "a name, `*` for every name, or a prefix and `*`: `orders.*`",
+      "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
       "[A-Za-z0-9._-]{1,249}\\*?|\\*"));
   private static final ValueType<String> GROUP_ID = Types.name(
       "a group id",
@@ -81,8 +81,8 @@ public final class UserSpec extends Fields<UserSpec> {
       "quotas",
       Types.mapOf(
           Types.text(
-              "a quota: producer_byte_rate, consumer_byte_rate, request_percentage or"
-                  + " controller_mutation_rate",
+              "a quota name (producer_byte_rate, consumer_byte_rate, request_percentage or"
+                  + " controller_mutation_rate)",
               "producer_byte_rate|consumer_byte_rate|request_percentage|controller_mutation_rate"),
           Types.integer(1, Integer.MAX_VALUE)),
       Map.of(),
@@ -195,8 +195,8 @@ public final class UserSpec extends Fields<UserSpec> {
         Types.choice(PermissionType.values()),
         PermissionType.ALLOW,
         "allow",
-        "Whether the ACL allows or denies. `deny` overrides all allow rules, including"
-            + " `superUser`.");
+        "Whether the ACL allows or denies the operations. `deny` overrides all allow rules,"
+            + " including `superUser`.");
     public static final Field<Acl, List<Located<Operation>>> OPERATIONS = SHAPE.required(
         "operations",
         Types.listOf(Types.choice(Operation.values())),
@@ -207,7 +207,7 @@ public final class UserSpec extends Fields<UserSpec> {
         "name",
         Types.text(
             "a name or prefix",
-            "a name, `*` for every name, or a prefix and `*`: `orders.*`",
+            "a name, `*` for all names, or a prefix followed by `*`, such as `orders.*`",
             "[!-~]+"),
         "*",
         "all resources of the type",

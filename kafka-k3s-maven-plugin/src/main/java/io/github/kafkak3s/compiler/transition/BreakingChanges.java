@@ -89,7 +89,7 @@ final class BreakingChanges {
     return isRejected;
   }
 
-  /** Adds a manual step that takes more than one command. */
+  /** Adds a manual step that has no single command to run. */
   void addStep(Rule rule, String what) {
     addStep(rule, what, "");
   }
@@ -99,7 +99,8 @@ final class BreakingChanges {
   }
 
   /**
-   * Adds a manual step, unless it belongs to an accepted warning. Accepted errors keep their steps.
+   * Adds a manual step. The step is dropped if its rule is only a warning and the user has accepted
+   * that rule.
    */
   void addStep(ManualStep step) {
     Rule rule = step.rule();

@@ -32,8 +32,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Warns if anti-affinity now needs more Kubernetes nodes. An unschedulable pod stays Pending, and
-   * after a full restart it may be a controller.
+   * Warns if pod anti-affinity now requires more Kubernetes nodes than before. With too few nodes,
+   * one pod stays Pending, and after a restart of all pods, that pod could be a controller.
    */
   private void compareKubernetesNodes() {
     int needed = requiredKubernetesNodeCount(after);
@@ -66,7 +66,10 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         && !after.isBefore(Threshold.NO_OLD_CLIENTS);
   }
 
-  /** Reports a changed tag with an unchanged digest. The digest determines which image runs. */
+  /**
+   * Reports an image whose tag changed but whose digest did not. The digest determines which image
+   * runs, so the new tag has no effect.
+   */
   private void compareDigests() {
     Map<String, Container> next = after.containers();
     Set<String> reported = new HashSet<>();
@@ -120,8 +123,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Reports simultaneous restarts. Kubernetes rolls one pod at a time per StatefulSet but does not
-   * coordinate StatefulSets.
+   * Reports changes that would restart too many pods at the same time. Kubernetes restarts one pod
+   * at a time in each StatefulSet, but updates different StatefulSets in parallel.
    */
   private void checkRollingRestarts() {
     List<String> sets = new ArrayList<>();

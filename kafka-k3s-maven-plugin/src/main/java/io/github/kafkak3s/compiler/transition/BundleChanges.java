@@ -5,10 +5,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The differences between the new and the committed bundles, keyed and sorted by bundle directory.
+ * The differences between the new and the committed bundles. All collections are sorted by bundle
+ * directory, which is also the key of the maps.
  *
  * @param added the directories of new clusters
- * @param minIsr the committed {@code min.insync.replicas} of each running cluster that keeps this
+ * @param minIsr the old {@code min.insync.replicas} of each running cluster that will keep this
  *     value even though the new bundle changes it
  * @param steps the required manual steps
  * @param deletions the command that deletes removed objects, which {@code kubectl apply} does not

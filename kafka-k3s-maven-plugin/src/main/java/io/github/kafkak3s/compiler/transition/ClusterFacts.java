@@ -133,7 +133,10 @@ final class ClusterFacts {
     return statefulSets;
   }
 
-  /** Returns the containers by workload and name, {@code StatefulSet kafka/kafka}. */
+  /**
+   * Returns all containers. Each key is the workload's display name, a slash and the container
+   * name.
+   */
   Map<String, Container> containers() {
     Map<String, Container> containers = new TreeMap<>();
     for (Workload workload : model.workloads()) {
@@ -239,8 +242,8 @@ final class ClusterFacts {
   }
 
   /**
-   * Returns an explicitly set property. Controllers take precedence, because their values apply to
-   * explicitly created topics.
+   * Returns a property that is set explicitly on any Kafka node. A controller's value takes
+   * precedence, because controllers supply the defaults for topics that are not auto-created.
    */
   Optional<Fact> explicitSetting(String option) {
     return Stream.concat(
@@ -278,8 +281,8 @@ final class ClusterFacts {
   }
 
   /**
-   * Returns the provisioner's desired state: the rest of each line, keyed by kind and name, such as
-   * {@code topic orders.placed}.
+   * Returns the lines of the provisioner's desired state. Each key is the kind and name that start
+   * a line, such as {@code topic orders.placed}, and each value is the remainder of that line.
    */
   Map<String, Fact> provisioned() {
     return provisioned;

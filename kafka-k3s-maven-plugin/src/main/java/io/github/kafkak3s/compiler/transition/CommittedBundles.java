@@ -88,7 +88,7 @@ public final class CommittedBundles {
 
   /**
    * Returns a copy that lets new bundles adopt all current defaults that do not restart pods.
-   * Otherwise a bundle only adopts them along with another change.
+   * Without this, a bundle adopts these defaults only when it changes for another reason.
    */
   public CommittedBundles adoptingCurrentDefaults() {
     return new CommittedBundles(output, name, others, accepted, sources, true);
@@ -135,7 +135,7 @@ public final class CommittedBundles {
           }
         }
       } catch (IOException e) {
-        // The error is reported when the files are compared or written.
+        // Ignore the error here, because it is reported when the files are compared or written.
         return List.of();
       }
     }
@@ -148,7 +148,7 @@ public final class CommittedBundles {
     return name + "/" + directory;
   }
 
-  /** Returns whether a file exists, generated or not. */
+  /** Returns whether a file exists, whether or not the plugin generated it. */
   boolean hasFile(String directory, String file) {
     return Files.exists(output.resolve(directory).resolve(file));
   }
@@ -161,7 +161,10 @@ public final class CommittedBundles {
     return readCached(directory + "/" + file).text();
   }
 
-  /** Returns the texts of the generated files in a directory whose names have a suffix. */
+  /**
+   * Returns the contents of the generated files in a directory whose names end with the given
+   * suffix.
+   */
   public List<String> filesEndingWith(String directory, String suffix) {
     return listFileNames(directory, file -> file.endsWith(suffix)).stream()
         .flatMap(file -> readGeneratedFile(directory, file).stream())
@@ -175,7 +178,7 @@ public final class CommittedBundles {
         : Optional.empty();
   }
 
-  /** Returns the texts of all generated files of a directory by name. */
+  /** Returns the contents of all generated files in a directory, by file name. */
   Map<String, String> readGeneratedFiles(String directory, Findings findings) {
     Map<String, String> files = new TreeMap<>();
     for (String file : listFileNames(directory, file -> true)) {

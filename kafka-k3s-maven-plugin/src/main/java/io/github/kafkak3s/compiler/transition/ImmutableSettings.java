@@ -109,8 +109,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Adds a manual step for a property that Kafka copies into an internal topic's config at
-   * creation.
+   * Adds a manual step if a broker property changes that Kafka copies into an internal topic's
+   * config only when it creates the topic.
    */
   private void compareTopicOption(String option, String topic, String written) {
     if (isChanged(option) && !isProvisioned(topic, written)) {
@@ -125,9 +125,10 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Returns the committed min ISR if the new bundle changes it but the cluster will keep it. That
-   * happens if the value is in the cluster metadata (ELR in clusters formed by Kafka 4.1 or later,
-   * or set by the provisioner) and no provisioner will update it.
+   * Returns the committed min ISR if the new bundle changes it but the running cluster will keep
+   * the old value. That happens if the value is stored in the cluster metadata and no provisioner
+   * will update it. The value is stored there if the provisioner has set it, or if the cluster was
+   * formed with eligible leader replicas (Kafka 4.1 or later).
    */
   Optional<Integer> keptMinIsr() {
     String provisioned = "default " + MIN_ISR;
@@ -163,8 +164,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   private static String settingValue(ClusterFacts facts, String option) {
-    // Bundles set the replication of internal topics explicitly but use Kafka's defaults for the
-    // rest.
+    // Bundles set the replication of internal topics explicitly, so fall back to Kafka's default
+    // only for their partition count and segment size.
     boolean hasDefault = INTERNAL.keySet().stream().anyMatch(option::startsWith)
         && (option.endsWith(PARTITIONS) || option.endsWith("segment.bytes"));
     return facts.explicitSetting(option, hasDefault ? facts.defaultOf(option) : "");

@@ -105,8 +105,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   }
 
   /**
-   * Returns help for keeping a listener. Declaring a client listener replaces the default client
-   * listener.
+   * Returns help text on how to keep a listener that the change removes. A user can remove the
+   * default client listener by accident, because declaring any client listener replaces it.
    */
   private static String helpForKeepingListener(String name, NodeListeners was, NodeListeners now) {
     Opened gone = was.open().get(name);
@@ -119,7 +119,10 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
         : "keep it, add a second client listener, and move the clients there first";
   }
 
-  /** Adds a renewal step if new external host names are missing from an existing certificate. */
+  /**
+   * Adds a manual step to renew the certificate if the change introduces external host names that
+   * the existing certificate lacks.
+   */
   private void compareCertificate(NodeListeners was, NodeListeners now) {
     Set<String> names = now.externalNames();
     names.removeAll(was.externalNames());

@@ -3,11 +3,11 @@ package io.github.kafkak3s.compiler.transition;
 import io.github.kafkak3s.core.diagnostics.Rule;
 
 /**
- * A step that a GitOps sync cannot perform and the user must do in the running cluster.
+ * A step that a GitOps sync cannot perform, so the user must perform it in the running cluster.
  *
  * @param rule the rule whose page documents the step
- * @param what the instruction, including when and why
- * @param command the command to run; empty if the step takes more than one
+ * @param what the instruction, including when and why to follow it
+ * @param command the command to run; empty if the step needs more than one command
  * @param needsOtherSecrets whether the command creates Secrets that must match the cluster's
  *     existing Secrets
  */

@@ -40,8 +40,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Returns false if controllers and TLS are added together. Existing nodes only restart with TLS
-   * after the new controllers are ready.
+   * Returns false if the change adds controllers and enables TLS at the same time. The new
+   * controllers could not join, because the existing nodes restart with TLS only after the new
+   * controllers are ready.
    */
   private boolean canNewControllersJoin() {
     Set<String> present = before.nodes(Role.CONTROLLER).keySet();
@@ -79,7 +80,8 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Returns the step that must come first before controllers can be added to the running cluster.
+   * Returns the instruction that the user must follow before controllers can be added to the
+   * running cluster.
    */
   private String nextStep(int controllers, int added) {
     if (controllers % 2 == 0) {
@@ -135,9 +137,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
   }
 
   /**
-   * Reports removed controllers, which still count as voters and so reduce failure tolerance. They
-   * must leave the quorum after their pods are gone, because since Kafka 4.2 a running controller
-   * rejoins.
+   * Reports removed controllers, which still count as voters and so reduce failure tolerance. The
+   * user must remove them from the quorum only after their pods are gone, because since Kafka 4.2 a
+   * running controller rejoins automatically.
    */
   private void compareDynamic() {
     Map<String, KafkaNode> gone = before.nodes(Role.CONTROLLER);

@@ -26,8 +26,9 @@ final class RemovedObjects {
   private static final String POLICY = "ValidatingAdmissionPolicy";
 
   /**
-   * Waits up to a minute until a StatefulSet may be deleted. The API server loads a changed
-   * admission policy asynchronously, and the old policy still protects a removed pool.
+   * A shell command that waits up to a minute until a StatefulSet may be deleted. The wait is
+   * needed because the API server loads a changed admission policy asynchronously, and the old
+   * policy still protects a removed pool.
    */
   private static final String AWAIT_POLICY =
       "for try in $(seq 30); do kubectl -n %s delete statefulset/%s --dry-run=server --ignore-not-found >/dev/null 2>&1 && break; sleep 2; done; ";

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports lowered retention limits, explicit or default. Brokers delete the excess records soon
- * after they restart.
+ * Reports changes that lower a retention limit, whether the limit is explicit or a default. Brokers
+ * delete the excess records soon after they restart.
  */
 record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
   private static final String BYTES = "log.retention.bytes";
@@ -92,7 +92,8 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
   private static long retentionMillisOf(ClusterFacts facts) {
     for (String option : TIMES) {
       if (facts.explicitSetting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
-        // Treat longer numbers as unlimited, because they could overflow in milliseconds.
+        // Treat numbers with more than 12 digits as unlimited, because they could overflow when
+        // converted to milliseconds.
         return parseLimit(facts, option, 12)
             .map(time -> time * UNITS.get(option))
             .orElse(Long.MAX_VALUE);

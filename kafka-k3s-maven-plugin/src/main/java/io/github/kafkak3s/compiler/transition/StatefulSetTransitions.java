@@ -110,7 +110,10 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
     }
   }
 
-  /** Returns whether any volume is node-local. Such volumes also keep their file ownership. */
+  /**
+   * Returns whether any volume of the StatefulSet is node-local. Kubernetes does not change the
+   * ownership of the files on such a volume.
+   */
   private boolean isNodeLocal(K8sObject set) {
     return ClusterFacts.pvcTemplatesOf(set).values().stream()
         .anyMatch(claim -> before.storageClass(claim).isNodeLocal());
@@ -263,8 +266,8 @@ record StatefulSetTransitions(ClusterFacts before, ClusterFacts after, BreakingC
   }
 
   /**
-   * Adds a step for new node label requirements. A pod stays Pending if its volume's Kubernetes
-   * node lacks the labels.
+   * Adds a manual step if the pods require new labels on their Kubernetes nodes. A pod stays
+   * Pending if the Kubernetes node that holds its volume lacks the labels.
    */
   private void compareNodes(String name, K8sObject was, K8sObject now) {
     Set<String> labels = nodeLabels(now);

@@ -47,7 +47,10 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
     reportUndeclared(USER, USER_DROPPED, "keeps its credentials and ACLs in the cluster");
   }
 
-  /** Reports all topics or all users that were removed from kafka.yaml in one finding. */
+  /**
+   * Reports, in a single finding, all the topics or all the users that were removed from
+   * kafka.yaml.
+   */
   private void reportUndeclared(String kind, Rule rule, String consequence) {
     Map<String, Fact> dropped = new TreeMap<>();
     before.provisioned().forEach((key, was) -> {

@@ -49,8 +49,8 @@ public final class Transitions {
       Set<String> accepted,
       OptionCatalogues catalogues,
       Findings findings) {
-    // File names start with the cluster name, which can differ from an environment's directory
-    // name.
+    // File names start with the cluster name. If none starts with the directory name, the directory
+    // must be named after an environment.
     boolean isEnvironment = bundle.files().keySet().stream()
         .noneMatch(name -> name.startsWith(bundle.directory() + "-"));
     this.committed = committed;
@@ -61,7 +61,7 @@ public final class Transitions {
   }
 
   /**
-   * Reports unsafe changes, located at the committed manifests.
+   * Reports unsafe changes. The findings point to lines in the committed manifests.
    *
    * @param committed the bundles that the clusters are running
    * @param bundles the newly compiled bundles
@@ -136,13 +136,15 @@ public final class Transitions {
   /**
    * Adds manual steps for the Secrets that must be created.
    *
-   * @param when "before the push" for a running cluster, whose rolling update would otherwise
-   *     stall; empty for a new cluster, whose namespace does not exist yet
+   * @param when the prefix of each instruction. It is "before the push" for a running cluster,
+   *     whose rolling update would otherwise stall, and empty for a new cluster, whose namespace
+   *     does not exist yet
    */
   private void addCreateSecretsSteps(String when, Set<String> known, ClusterFacts after) {
     Set<String> secrets = new TreeSet<>(after.missingSecretNames());
     secrets.removeAll(known);
-    // Listener certificates are issued externally; the secrets goal does not write them.
+    // Listener certificates get their own steps, because they are issued externally and the secrets
+    // goal does not write them.
     Set<String> issued = after.listenerCertificates();
     issued.retainAll(secrets);
     secrets.removeAll(issued);
@@ -164,7 +166,10 @@ public final class Transitions {
     }
   }
 
-  /** Returns both sides of any merge conflicts, since either side may be running. */
+  /**
+   * Returns both versions of the committed files if they contain merge conflicts, because the
+   * cluster may be running either version.
+   */
   private static List<Map<String, String>> splitMergeConflictSides(Map<String, String> committed) {
     Map<String, String> ours = new TreeMap<>();
     Map<String, String> theirs = new TreeMap<>();
@@ -177,8 +182,8 @@ public final class Transitions {
   }
 
   /**
-   * Compares with a bundle in a previous directory. A cluster moves when it becomes an environment
-   * or its environment is renamed.
+   * Compares the new bundle with a committed bundle in another directory. A cluster's directory
+   * changes when the cluster becomes an environment or its environment is renamed.
    *
    * @param isOnlyOne whether kafka.yaml has no environments, in which case a single leftover bundle
    *     is treated as this cluster under its old name
@@ -270,8 +275,8 @@ public final class Transitions {
   }
 
   /**
-   * Adds a step to delete a leftover provisioning Job, which {@code kubectl apply} does not prune.
-   * The Job may exist until all pods have newer defaults.
+   * Adds a manual step to delete a leftover provisioning Job, which {@code kubectl apply} does not
+   * prune. Such a Job may exist as long as any StatefulSet has a defaults version below 4.
    */
   private void compareJobs(ClusterFacts before, ClusterFacts after) {
     boolean isChanged = !before.provisioned().isEmpty()

@@ -121,7 +121,9 @@ public final class Authority {
     return authority;
   }
 
-  /** Returns the CA's own key and certificate. Whoever has them can impersonate any principal. */
+  /**
+   * Returns the CA's own key and certificate. Anyone with the key can impersonate any principal.
+   */
   public Identity identity() {
     return new Identity(key, List.of(certificate));
   }
@@ -142,8 +144,8 @@ public final class Authority {
   }
 
   /**
-   * Generates a key and issues a client certificate for it. With host names or addresses, the
-   * certificate is also valid for servers. It never expires later than the CA.
+   * Generates a key and issues a client certificate for it. If host names or addresses are given,
+   * the certificate is also valid for servers. It never expires later than the CA.
    *
    * @param subject the subject name; may be empty if there are host names or addresses
    * @param names the host names to include as subject alternative names (SANs)

@@ -51,7 +51,7 @@ record CertificateRequest(
     Authority.KeyKind kind, X500Principal subject, PublicKey key, Instant notAfter) {
   private static final int SERIAL_BITS = 126;
 
-  /** Certificates are backdated by this time, because the clocks of machines differ. */
+  /** Certificates are backdated by this duration to allow for clock skew between machines. */
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
   /** Returns a self-signed CA certificate. */
@@ -142,8 +142,9 @@ record CertificateRequest(
   }
 
   /**
-   * Returns the subject key identifier in a CA certificate, and computes it only if it is missing,
-   * because other tools may compute the identifier differently.
+   * Returns the subject key identifier from a CA certificate. The identifier is computed only if
+   * the certificate has none, because the tool that created the CA may have computed it
+   * differently.
    */
   private static SubjectKeyIdentifier keyIdOf(X509Certificate ca) throws GeneralSecurityException {
     SubjectKeyIdentifier declared =

@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * Computes SHA-256 over a sequence of strings. Each is terminated with NUL, so string boundaries
- * affect the hash.
+ * Computes the SHA-256 of a sequence of strings. Each string is terminated with NUL, so string
+ * boundaries affect the hash.
  */
 public final class Checksum {
   private final MessageDigest digest = sha256();

@@ -22,7 +22,10 @@ public final class CompilerRules {
 
   private CompilerRules() {}
 
-  /** Returns a rule with its maximum severity, which applies to findings in kafka.yaml. */
+  /**
+   * Returns the rule with the given id at its maximum severity, which is the severity used for
+   * findings in kafka.yaml.
+   */
   private static Rule rule(String id) {
     RuleTable.Row row = RuleTable.find(id).orElseThrow();
     return row.rule().withSeverity(row.maxSeverity());

@@ -35,10 +35,10 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   }
 
   /**
-   * Rewrites a finding's help to change only the affected environments. Drops the automatic fix if
-   * it would edit a shared line.
+   * Rewrites a finding's help so that it tells the user to change only the affected environments.
+   * Drops the automatic fix if it would edit a shared line.
    *
-   * @param affected the affected environments; may be truncated
+   * @param affected the names of the affected environments; may be incomplete
    * @param count the total number of affected environments
    */
   public Finding limitHelpToEnvironments(Finding finding, Collection<String> affected, int count) {

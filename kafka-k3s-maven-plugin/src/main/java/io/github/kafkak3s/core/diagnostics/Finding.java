@@ -77,19 +77,19 @@ public record Finding(
   // The accessors below escape control characters lazily, because in runs with thousands of
   // findings most are counted but never printed.
 
-  /** Returns the message as one line of visible characters. */
+  /** Returns the message on one line, with control characters escaped. */
   @Override
   public String message() {
     return Texts.escapeInvisible(message);
   }
 
-  /** Returns the consequence as one line of visible characters. */
+  /** Returns the consequence on one line, with control characters escaped. */
   @Override
   public String consequence() {
     return Texts.escapeInvisible(consequence);
   }
 
-  /** Returns the help as one line of visible characters. */
+  /** Returns the help text on one line, with control characters escaped. */
   @Override
   public String help() {
     return Texts.escapeInvisible(help);
@@ -111,7 +111,6 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Returns a copy with the given impact. */
   public Finding withImpact(Impact other) {
     return new Finding(
         rule,
@@ -128,7 +127,6 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Returns a copy with the given message. */
   public Finding withMessage(String other) {
     return new Finding(
         rule,
@@ -162,7 +160,6 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Returns a copy with the given consequence. */
   public Finding withConsequence(String other) {
     return new Finding(
         rule,
@@ -179,7 +176,6 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Returns a copy with the given help text. */
   public Finding withHelp(String other) {
     return new Finding(
         rule,
@@ -213,7 +209,6 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Returns a copy with the given automatic fix. */
   public Finding withFix(Optional<Fix> edit) {
     return new Finding(
         rule,
@@ -247,7 +242,6 @@ public record Finding(
         true);
   }
 
-  /** Returns a copy with the given identity. */
   public Finding withIdentity(Identity other) {
     return new Finding(
         rule,
@@ -264,7 +258,7 @@ public record Finding(
         isInSharedLine);
   }
 
-  /** Orders by file, line and column, so that a list reads in the order of the file. */
+  /** Orders findings by file, line and column. */
   @Override
   public int compareTo(Finding other) {
     int order = place.file().compareTo(other.place.file());

@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Collects findings while an input is read and compiled; not thread-safe, one per run. */
+/**
+ * Collects findings while an input is read and compiled. This class is not thread-safe; create one
+ * instance per run.
+ */
 public final class Findings {
   private final List<Finding> all = new ArrayList<>();
   private int errors;
@@ -22,7 +25,6 @@ public final class Findings {
     }
   }
 
-  /** Adds every finding of another collection. */
   public void addAll(Findings others) {
     for (Finding finding : others.all) {
       add(finding);

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.core.diagnostics;
 
 /**
- * An automatic edit of kafka.yaml that resolves a finding. Only unambiguous edits are fixes;
- * choices are described in the help text.
+ * An automatic edit of kafka.yaml that resolves a finding. A finding has a fix only if the edit is
+ * unambiguous. If the user has a choice, the help text describes the options instead.
  */
 public sealed interface Fix {
   /** Removes an entry or comment that has no effect. */

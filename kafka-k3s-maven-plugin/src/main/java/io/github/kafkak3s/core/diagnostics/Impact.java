@@ -5,7 +5,7 @@ package io.github.kafkak3s.core.diagnostics;
  * console.
  */
 public enum Impact {
-  /** Kustomize rejects the directory, so no other problem in it can occur until this is fixed. */
+  /** Kustomize rejects the directory, so nothing in it is applied until this is fixed. */
   NOT_APPLIED,
   /** An ordinary event, such as a restart, loses records. */
   RECORDS_LOST,
@@ -31,8 +31,8 @@ public enum Impact {
   /** Any other impact. */
   OTHER,
   /**
-   * Harmless in a test cluster but risky in production, under attack, node loss or load. The
-   * console summarizes these warnings in one line.
+   * The problem is harmless in a test cluster, but risky in production during an attack, a node
+   * failure or high load. The console summarizes these warnings in one line.
    */
   IN_PRODUCTION,
   /** Information that needs no action. Reports list it, but the console does not count it. */

@@ -5,7 +5,7 @@ package io.github.kafkak3s.core.diagnostics;
  *
  * @param place the source location
  * @param text a short label for the location
- * @param isGenerated whether this is the generated manifest that a line of kafka.yaml compiles to
+ * @param isGenerated whether the location is in a manifest that was generated from kafka.yaml
  */
 public record Related(Place place, String text, boolean isGenerated) {
   /** Creates a related location that does not point into a generated manifest. */

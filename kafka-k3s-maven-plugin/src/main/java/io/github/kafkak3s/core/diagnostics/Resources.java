@@ -42,7 +42,7 @@ public final class Resources {
         }
         return texts;
       }
-      // Read the jar directly: a class loader would query all its parents for each file.
+      // Read the jar directly, because a class loader would query all its parents for each file.
       try (ZipFile jar = new ZipFile(classes)) {
         for (ZipEntry entry : Collections.list(jar.entries())) {
           if (entry.getName().startsWith(prefix) && !entry.isDirectory()) {

@@ -37,12 +37,11 @@ public final class RuleTable {
   private static final Map<String, Row> ROWS = readAll();
 
   /**
-   * A rule with the rest of its front matter.
+   * A rule together with the other keys of its page's front matter.
    *
-   * @param rule the rule
-   * @param maxSeverity the highest severity that its findings can have
-   * @param check the class under {@code lint.rules} that implements it; empty if the compiler or a
-   *     goal reports it
+   * @param maxSeverity the highest severity that the rule's findings can have
+   * @param check the class under {@code lint.rules} that implements the rule; empty if the compiler
+   *     or a goal reports it
    * @param more the remaining front matter keys; flags have an empty value
    */
   public record Row(Rule rule, Severity maxSeverity, String check, Map<String, String> more) {

@@ -54,7 +54,7 @@ public final class Texts {
     return visible.toString();
   }
 
-  /** Returns {@code a}, {@code a and b} or {@code a, b and c}. */
+  /** Joins names into a phrase such as {@code a}, {@code a and b} or {@code a, b and c}. */
   public static String joinWithAnd(List<String> names) {
     int last = names.size() - 1;
     return last < 1

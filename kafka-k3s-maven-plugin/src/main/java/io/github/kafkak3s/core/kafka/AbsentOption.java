@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
 
-  /** Returns whether the property is removed, from a later release, misplaced or unknown. */
+  /** Returns the property's status: removed, added in a later release, misplaced or unknown. */
   OptionStatus status() {
     OptionHistory history = catalogue.history();
     List<KafkaRelease> homes = history.releases(kind, name);

@@ -37,8 +37,8 @@ public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogu
   }
 
   /**
-   * Returns the retention time from the most precise property that is set; negative means
-   * unlimited.
+   * Returns the retention time in milliseconds, from the most precise property that is set. A
+   * negative value means unlimited.
    */
   public long retentionMillis() {
     long hours = longValue("log.retention.hours");

@@ -16,8 +16,8 @@ public record ClientOptions(Map<String, String> java) {
   private static final String LOGIN = "sasl.jaas.config";
 
   /**
-   * The librdkafka names of properties that differ (see its CONFIGURATION.md); empty if there is no
-   * equivalent.
+   * Maps Java client properties to their librdkafka names, if the names differ (see librdkafka's
+   * CONFIGURATION.md). An empty name means that librdkafka has no equivalent.
    */
   private static final Map<String, String> LIBRDKAFKA = Map.of(
       "ssl.truststore.type", "",
@@ -81,7 +81,8 @@ public record ClientOptions(Map<String, String> java) {
       if (name.equals(LOGIN)) {
         options.putAll(jaasToLibrdkafkaOptions(value));
       } else if (name.equals("ssl.keystore.location")) {
-        // A PEM keystore has the key and the certificate in one file.
+        // A PEM keystore has the key and the certificate in one file, so both settings get its
+        // path.
         options.put("ssl.certificate.location", value);
         options.put("ssl.key.location", value);
       } else if (!LIBRDKAFKA.getOrDefault(name, name).isEmpty()) {

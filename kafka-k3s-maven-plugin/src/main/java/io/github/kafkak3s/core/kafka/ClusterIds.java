@@ -114,7 +114,7 @@ public final class ClusterIds {
     return !encode(bytes).startsWith("-") && !isReserved(bytes);
   }
 
-  // Uuid.RESERVED contains the ids 0 and 1.
+  // Kafka reserves the ids 0 and 1 (see Uuid.RESERVED).
   private static boolean isReserved(byte[] bytes) {
     return new BigInteger(1, bytes).compareTo(BigInteger.ONE) <= 0;
   }

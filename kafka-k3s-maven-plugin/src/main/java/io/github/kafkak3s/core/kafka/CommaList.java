@@ -46,7 +46,7 @@ public final class CommaList {
     return Optional.of(List.copyOf(parsed));
   }
 
-  /** Returns whether a character is whitespace as defined by regular expressions. */
+  /** Returns whether a character matches {@code \s} in a regular expression. */
   private static boolean isSpace(char c) {
     return c == ' ' || c >= '\t' && c <= '\r';
   }

@@ -4,19 +4,20 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Optional;
 
 /**
- * A {@code host:port} or {@code [host]:port} pair, parsed like Kafka does. Kafka's regular
- * expression is not used, because it takes quadratic time on a long value that does not match.
+ * A {@code host:port} or {@code [host]:port} pair, parsed in the same way as by Kafka. Kafka's
+ * regular expression is not used, because it takes quadratic time on a long value that does not
+ * match.
  *
- * @param before any text before the host and its bracket, without line breaks
- * @param host letters, digits and {@code -%._:}; may be empty
- * @param port the digits after the last colon, at least one
+ * @param before the text that precedes the host and its opening bracket; contains no line breaks
+ * @param host the host, which consists of letters, digits and {@code -%._:}; may be empty
+ * @param port the one or more digits after the last colon
  */
 record HostPort(String before, String host, String port) {
   private static final int MAX_PORT = 65535;
 
   /**
-   * Parses text like the pattern {@code .*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)}; empty if it does
-   * not match.
+   * Parses text in the same way as the pattern {@code .*?\[?([0-9a-zA-Z\-%._:]*)\]?:([0-9]+)}.
+   * Returns empty if the text does not match.
    */
   static Optional<HostPort> parse(String text) {
     int colon = text.lastIndexOf(':');

@@ -89,7 +89,8 @@ final class JaasParser {
         recordSyntaxError(end, "a semicolon after the last option");
       }
       String key = expectWord("the name of an option");
-      // If a semicolon is missing, the next module's class name is parsed as an option.
+      // If a semicolon is missing, the next module's class name is parsed as an option name, so
+      // report a name with a dot as a missing semicolon.
       boolean isClass = key.indexOf('.') > 0;
       expectToken(
           '=',

@@ -83,13 +83,16 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
    */
   public record Fault(int line, String expected) {}
 
-  /** Parses a JAAS file; empty if an unknown part could change its structure. */
+  /**
+   * Parses a JAAS file. Returns empty if a placeholder for unknown text could change its structure.
+   */
   public static Optional<JaasText> parseFile(String text) {
     return new JaasParser(text, false).parseFile();
   }
 
   /**
-   * Parses a {@code sasl.jaas.config} value; empty if an unknown part could change its structure.
+   * Parses a {@code sasl.jaas.config} value. Returns empty if a placeholder for unknown text could
+   * change its structure.
    */
   public static Optional<JaasText> option(String text) {
     return new JaasParser(text, true).parsePropertyValue();

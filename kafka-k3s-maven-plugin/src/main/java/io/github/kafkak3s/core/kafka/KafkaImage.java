@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The built-in behaviour of a Kafka container image, from {@code images.txt}. Images are identified
- * by repository suffix on any registry, with one instance per entry. Methods return empty values
- * for facts that the entry omits.
+ * The built-in behaviour of a Kafka container image, as described in {@code images.txt}. There is
+ * one instance per entry in that file. An image is identified by the end of its repository name,
+ * regardless of the registry. Methods return empty values if the entry lacks the information.
  */
 public final class KafkaImage {
   private static final List<KafkaImage> ALL =
@@ -137,7 +137,7 @@ public final class KafkaImage {
     return block.valuesOf("own-paths");
   }
 
-  /** Returns the directory that the entrypoint must be able to write. */
+  /** Returns the directory that the entrypoint needs write access to. */
   public Optional<String> configDirectory() {
     return block.firstValueOf("config");
   }
@@ -209,7 +209,7 @@ public final class KafkaImage {
         && (!isKnown() || startsWithAny(path, block.valuesOf("holds")));
   }
 
-  /** Returns whether the public image may have a jar at an absolute path. */
+  /** Returns whether the published image may contain a jar at the given absolute path. */
   public boolean mayContainJar(String path) {
     return startsWithAny(path, block.valuesOf("jars"));
   }
@@ -278,8 +278,8 @@ public final class KafkaImage {
   }
 
   /**
-   * Returns the Kafka minor version, such as {@code 4.1}, in a tag of this image; empty if it
-   * cannot be determined.
+   * Returns the Kafka minor version, such as {@code 4.1}, that the given tag of this image
+   * contains; empty if it cannot be determined.
    */
   public Optional<String> kafkaMinorVersion(String tag) {
     Matcher matcher = LINE.matcher(tag);

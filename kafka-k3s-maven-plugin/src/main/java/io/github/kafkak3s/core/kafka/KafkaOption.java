@@ -36,7 +36,7 @@ public record KafkaOption(
     DOUBLE,
     /** A comma-separated list. Spaces around commas are ignored. */
     LIST,
-    /** Name of a Java class. */
+    /** The name of a Java class. */
     CLASS,
     /** A string that Kafka never logs or returns. */
     PASSWORD

@@ -14,7 +14,10 @@ import io.github.kafkak3s.core.kafka.KafkaReleases.Threshold;
 public record KafkaRelease(String version, String catalogue, String metadataVersion)
     implements Comparable<KafkaRelease> {
 
-  /** Returns a later release that is assumed to behave like this release. */
+  /**
+   * Returns a release with the given, later version number that is assumed to behave like this
+   * release.
+   */
   KafkaRelease asLaterVersion(String version) {
     return new KafkaRelease(version, catalogue, metadataVersion);
   }
@@ -34,7 +37,7 @@ public record KafkaRelease(String version, String catalogue, String metadataVers
     return version.substring(0, version.lastIndexOf('.'));
   }
 
-  /** Compares the numbers, so that 4.10.0 follows 4.9.0. */
+  /** Compares version numbers numerically, so that 4.10.0 follows 4.9.0. */
   @Override
   public int compareTo(KafkaRelease other) {
     return compare(version, other.version);

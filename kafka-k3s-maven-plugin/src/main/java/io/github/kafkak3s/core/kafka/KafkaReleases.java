@@ -42,7 +42,7 @@ public final class KafkaReleases {
    * numbers.
    */
   public enum Threshold {
-    /** The oldest known property removals, which predate every catalogue. */
+    /** The release with the oldest known property removals. It predates all property catalogues. */
     OLDEST_REMOVALS("3.0"),
     /** The entrypoint of Confluent's image supports KRaft mode (Confluent Platform 7.4). */
     KRAFT_IN_CONFLUENT("3.4"),
@@ -54,7 +54,7 @@ public final class KafkaReleases {
     SASL_ON_JAVA_23("3.9.1"),
     /** There is no ZooKeeper mode. */
     KRAFT_ONLY("4.0"),
-    /** Requests of clients older than 2.1 are rejected (KIP-896). */
+    /** Kafka rejects requests from clients older than 2.1 (KIP-896). */
     NO_OLD_CLIENTS("4.0"),
     /** Kafka uses log4j 2. */
     LOG4J2("4.0"),
@@ -77,7 +77,7 @@ public final class KafkaReleases {
     AUTO_JOIN("4.2"),
     /** Share groups need no configuration (KIP-932). */
     SHARE_GROUPS_BY_DEFAULT("4.2"),
-    /** {@code kafka-cluster} has {@code --command-config}, as all other tools do. */
+    /** {@code kafka-cluster} accepts {@code --command-config}, as all other tools do. */
     COMMAND_CONFIG("4.2"),
     /** The OAuth token validator requires an expected issuer and audience. */
     OAUTH_EXPECTED_CLAIMS("4.4");
@@ -94,8 +94,8 @@ public final class KafkaReleases {
     }
 
     /**
-     * Returns whether the given version has this behaviour. Unsupported versions such as
-     * {@code 2.8} are allowed.
+     * Returns whether the given version has this behaviour. The version need not be a supported
+     * release; {@code 2.8} is a valid argument.
      */
     public boolean appliesToVersion(String version) {
       return KafkaRelease.compare(version, since) >= 0;
@@ -136,7 +136,7 @@ public final class KafkaReleases {
     return ALL.get(ALL.size() - 1);
   }
 
-  /** Returns every release, the newest last. */
+  /** Returns all releases, oldest first. */
   public static List<KafkaRelease> all() {
     return ALL;
   }
@@ -208,7 +208,10 @@ public final class KafkaReleases {
     return shared;
   }
 
-  /** Returns the releases for a message: {@code 3.9.0 to 3.9.2, 4.0.0 to 4.0.2, …}. */
+  /**
+   * Describes the supported releases for a message, such as {@code 3.9.0 to 3.9.2, 4.0.0 to 4.0.2,
+   * …}.
+   */
   public static String describeSupportedRanges() {
     List<String> ranges = new ArrayList<>();
     for (Line line : LINES) {

@@ -16,9 +16,10 @@ public record ListenerAddress(String name, String host, int port) {
   private static final String SCHEME_END = "://";
 
   /**
-   * Parses an entry like {@code SocketServerConfigs.URI_PARSE_REGEXP}; empty if it is invalid. Two
-   * entries without a comma are invalid: Kafka would read the first as part of the name and find no
-   * protocol for it.
+   * Parses an entry in the same way as Kafka's {@code SocketServerConfigs.URI_PARSE_REGEXP}.
+   * Returns empty if the entry is invalid. Two entries without a comma between them are invalid,
+   * because Kafka would read the first entry as part of the listener name and find no protocol for
+   * that name.
    */
   public static Optional<ListenerAddress> parse(String entry) {
     int end = entry.lastIndexOf(SCHEME_END);

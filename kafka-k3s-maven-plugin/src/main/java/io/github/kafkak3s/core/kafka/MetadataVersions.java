@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The metadata versions that disks can be formatted with, as {@link KafkaReleases} lists them from
- * {@code org.apache.kafka.server.common.MetadataVersion}.
+ * The metadata versions that disks can be formatted with. The data is in {@link KafkaReleases}, and
+ * is taken from {@code org.apache.kafka.server.common.MetadataVersion}.
  */
 public final class MetadataVersions {
   /** Each metadata version, followed by the feature levels that it enables. */

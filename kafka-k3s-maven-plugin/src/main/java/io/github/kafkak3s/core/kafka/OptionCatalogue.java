@@ -23,8 +23,8 @@ public final class OptionCatalogue {
   private final KafkaRelease release;
 
   /**
-   * The unparsed definition of each property, by kind and name. Parsing is lazy because most are
-   * never used.
+   * The unparsed definition of each property, by kind and name. Definitions are parsed lazily,
+   * because most are never used.
    */
   private final Map<OptionKind, Map<String, String>> lines = new EnumMap<>(OptionKind.class);
 
@@ -62,8 +62,8 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns whether a definition applies to the release. Results are cached because many lines
-   * share a range.
+   * Returns whether a property definition applies to the release. Results are cached, because many
+   * definitions have the same release range.
    */
   private static boolean isIncluded(
       String line, KafkaRelease release, Map<String, Boolean> included) {
@@ -96,8 +96,8 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns a broker or controller property by name. Use {@link #status} for {@code listener.name.}
-   * forms.
+   * Returns a broker or controller property by name. For names that start with {@code
+   * listener.name.}, use {@link #status} instead.
    */
   public Optional<KafkaOption> findBrokerProperty(String name) {
     return option(OptionKind.BROKER, name);
@@ -143,8 +143,8 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns whether a patch release newer than the plugin may have added or backported the
-   * property.
+   * Returns whether the property could have been added or backported in a patch release that is
+   * newer than the plugin.
    */
   private boolean mayBeNew(OptionKind kind, String name, OptionStatus status) {
     return !release.isKnown()
@@ -176,8 +176,8 @@ public final class OptionCatalogue {
     return mayBePlugIns ? OptionStatus.readByPlugin() : status;
   }
 
-  // A name counts as misspelled if it shares its first segment with the nearest Kafka property. The
-  // properties of plugins do not share that segment.
+  // A name counts as misspelled if it is close to a Kafka property and has the same first segment.
+  // Plugin properties usually start with a different segment.
   private boolean isMisspelt(OptionKind kind, String name) {
     int dot = name.indexOf('.');
     String head = dot < 0 ? name : name.substring(0, dot + 1);

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Records which releases define each property, and which properties exist only in clients. Loaded
- * only when a name is not found.
+ * Records which releases define each property, and which properties exist only in clients. It is
+ * loaded only when a property name is not found in the current release.
  */
 final class OptionHistory {
   private final Map<String, String> releases = new HashMap<>();

@@ -11,7 +11,7 @@ import java.util.Optional;
 final class OptionLine {
   private OptionLine() {}
 
-  /** Returns the letter that begins the lines of a kind. */
+  /** Returns the letter that starts the lines for the given kind of property. */
   static char kindLetter(OptionKind kind) {
     return switch (kind) {
       case BROKER -> 'b';

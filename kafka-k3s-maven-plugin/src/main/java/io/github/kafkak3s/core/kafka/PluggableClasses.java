@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class PluggableClasses {
   private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
 
-  /** Each class with the releases that have it. */
+  /** One row per class, with the releases that contain the class. */
   private static final List<String[]> ROWS =
       Resources.readTsvRows(PluggableClasses.class, "classes.tsv");
 
@@ -24,7 +24,7 @@ public final class PluggableClasses {
     boolean isOfClasses = option.endsWith(".class")
         || option.endsWith(".class.name")
         || option.endsWith("metric.reporters");
-    // Authorizer classes are checked by KK8014.
+    // Skip the authorizer class, because rule KK8014 checks it.
     if (!isOfClasses || option.equals("authorizer.class.name")) {
       return Optional.empty();
     }

@@ -14,7 +14,7 @@ import java.util.Set;
  */
 record PluginOptions(OptionCatalogue catalogue, Map<String, String> file) {
   private static final Set<String> NAMES = Set.of(
-      "config.providers", // Kafka has read this property since 2.0, but declares it only since 4.2
+      "config.providers", // read by Kafka since 2.0, but declared only since 4.2
       "super.users", // read by StandardAuthorizer
       "allow.everyone.if.no.acl.found");
 

@@ -122,7 +122,7 @@ public final class PrincipalRules {
   }
 
   private static String fillerValueFor(MatchResult attribute) {
-    // A country is two letters (RFC 5280, appendix A).
+    // A country code must have exactly two letters (RFC 5280, appendix A).
     String any = attribute.group(1).equals("C") ? "XX" : "rehearsal";
     return attribute.group(2).isEmpty() ? any : attribute.group(2);
   }

@@ -62,7 +62,7 @@ public record PropertiesText(List<Entry> entries) {
     try {
       recorder.load(new StringReader(bytes));
     } catch (IllegalArgumentException e) {
-      // Malformed escape: keep the entries read so far.
+      // The text has a malformed escape sequence. Keep the entries that were read before it.
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

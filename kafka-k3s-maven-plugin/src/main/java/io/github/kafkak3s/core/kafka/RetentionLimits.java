@@ -6,7 +6,7 @@ package io.github.kafkak3s.core.kafka;
  */
 public record RetentionLimits(long retention, long segment) {
 
-  /** Returns limits at which the given number of partitions fills 80% of the disk. */
+  /** Returns limits such that the given number of full partitions uses 80% of the disk. */
   public static RetentionLimits forDiskSize(long mebibytes, long partitions) {
     long share = Math.max(2, mebibytes * 8 / 10 / partitions);
     long segment = Math.max(1, Math.min(1024, share / 4));

@@ -9,7 +9,7 @@ import java.util.Optional;
 final class RetiredOptions {
   private static final String REMOVE = "remove";
 
-  /** The rows of the table: name, kind, remedy and help text. */
+  /** The rows of the advice table. Each row has a property name, kind, remedy and help text. */
   private static final List<String[]> ROWS =
       Resources.readTsvRows(RetiredOptions.class, "retired-options.tsv");
 

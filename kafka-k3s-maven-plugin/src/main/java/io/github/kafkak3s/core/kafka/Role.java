@@ -2,7 +2,10 @@ package io.github.kafkak3s.core.kafka;
 
 import java.util.Locale;
 
-/** A Kafka node's role in {@code process.roles}. Roles are generated in declaration order. */
+/**
+ * A Kafka node's role in {@code process.roles}. Generated config lists the roles in the order of
+ * these constants.
+ */
 public enum Role {
   /** Stores partitions and serves clients. */
   BROKER,

@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The cross-property value checks that Kafka runs at startup in {@code KafkaConfig.validateValues},
- * {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The tests in {@code tools/catalogue}
- * verify them against Kafka.
+ * The checks across several properties that Kafka runs at startup, in {@code
+ * KafkaConfig.validateValues}, {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The
+ * tests in {@code tools/catalogue} verify these checks against Kafka.
  */
 public final class StartChecks {
   private static final long MEBIBYTE = 1024 * 1024;
@@ -62,8 +62,8 @@ public final class StartChecks {
 
   private void checkOrder(Order order) {
     if (!written.test(order.smaller()) && !written.test(order.larger())) {
-      return; // Kafka's defaults are valid, and skipping them avoids parsing about 60 defaults per
-      // Kafka node.
+      // Kafka's defaults are valid, so skip the check and avoid parsing about 60 defaults per node.
+      return;
     }
     long smaller = numberOrDefault(order.smaller(), Long.MIN_VALUE);
     long larger = numberOrDefault(order.larger(), Long.MAX_VALUE);
@@ -94,7 +94,7 @@ public final class StartChecks {
     if (numberOrDefault(connections, 1) == 0 && !written.test(connections + ".overrides")) {
       reject("list the allowed hosts in max.connections.per.ip.overrides", connections);
     }
-    // The log cleaner threads share the buffer equally.
+    // The log cleaner threads share the buffer equally, and each needs more than 1 MiB.
     String buffer = "log.cleaner.dedupe.buffer.size";
     String threads = "log.cleaner.threads";
     if (numberOrDefault(threads, 1) < 1

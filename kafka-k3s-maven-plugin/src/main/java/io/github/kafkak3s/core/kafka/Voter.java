@@ -4,15 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One entry of {@code controller.quorum.voters}:
- * {@code 0@kafka-0.kafka.kafka.svc.cluster.local:9093}.
+ * One entry of {@code controller.quorum.voters}, such as {@code
+ * 0@kafka-0.kafka.kafka.svc.cluster.local:9093}.
  *
  * @param id the controller's {@code node.id}
- * @param host its name or address, an IPv6 address without brackets
- * @param port its TCP port, 0 to 65535
+ * @param host the controller's host name or address; an IPv6 address has no brackets
+ * @param port the controller's TCP port, 0 to 65535
  */
 public record Voter(int id, String host, int port) {
-  /** Parses an entry like {@code QuorumConfig.parseVoterConnections}; empty if Kafka rejects it. */
+  /**
+   * Parses an entry in the same way as Kafka's {@code QuorumConfig.parseVoterConnections}. Returns
+   * empty if Kafka would reject the entry.
+   */
   public static Optional<Voter> parse(String entry) {
     String[] parts = entry.split("@");
     Optional<HostPort> parsed = parts.length == 2 ? HostPort.parse(parts[1]) : Optional.empty();
@@ -37,8 +40,8 @@ public record Voter(int id, String host, int port) {
   }
 
   /**
-   * Returns whether Kafka accepts the text as {@code host:port}, using the most lenient
-   * {@code Utils.HOST_PORT_PATTERN} (up to 4.1).
+   * Returns whether Kafka accepts the text as {@code host:port}. This uses the most lenient version
+   * of {@code Utils.HOST_PORT_PATTERN}, from Kafka 4.1 and earlier.
    */
   static boolean isAddress(String text) {
     Optional<HostPort> address = HostPort.parse(text);

@@ -80,7 +80,7 @@ public final class ApiFields {
 
   private final Map<String, Type> kinds = new HashMap<>();
 
-  /** Reads the data file. */
+  /** Reads the schemas from {@code fields.txt}. */
   private ApiFields() {
     Map<String, Map<String, Type>> types = new HashMap<>();
     Map<String, Type> fields = Map.of();
@@ -115,10 +115,10 @@ public final class ApiFields {
   }
 
   /**
-   * Returns the type of a kind.
+   * Returns the schema of a Kubernetes kind.
    *
-   * @param apiVersion group and version, {@code apps/v1}
-   * @param kind the kind, {@code StatefulSet}
+   * @param apiVersion the group and version, such as {@code apps/v1}
+   * @param kind the kind, such as {@code StatefulSet}
    */
   public Optional<Type> kind(String apiVersion, String kind) {
     return Optional.ofNullable(kinds.get(apiVersion + " " + kind));

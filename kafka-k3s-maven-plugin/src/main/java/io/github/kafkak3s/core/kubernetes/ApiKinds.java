@@ -26,11 +26,7 @@ public final class ApiKinds {
 
   private ApiKinds() {}
 
-  /**
-   * A valid combination of apiVersion and kind.
-   *
-   * @param apiVersion group and version
-   */
+  /** A valid combination of apiVersion and kind. */
   public record Served(String apiVersion, String kind) {}
 
   /**
@@ -40,7 +36,8 @@ public final class ApiKinds {
    * @param group the group without the version
    */
   public static Optional<Served> suggest(String group, String kind) {
-    // The API server requires a dot in the name of a custom resource group.
+    // A group without a dot cannot belong to a custom resource, because the API server requires a
+    // dot in such group names.
     boolean isOwn = group.indexOf('.') < 0 || ApiGroups.isBuiltIn(group);
     String version = VERSIONS.get(kind);
     if (version != null) {

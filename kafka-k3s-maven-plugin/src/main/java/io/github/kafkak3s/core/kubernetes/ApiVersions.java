@@ -22,11 +22,12 @@ public final class ApiVersions {
   public record Removed(int minor, String successor) {}
 
   /**
-   * A field that older releases ignore.
+   * A field that older Kubernetes releases ignore.
    *
    * @param field the dotted path of the field
-   * @param minor the first Kubernetes minor release that enables it by default
-   * @param before an earlier minor release in which some patch releases enable it; 0 if none
+   * @param minor the first Kubernetes minor release that enables the field by default
+   * @param before an earlier minor release in which only some patch releases enable the field; 0 if
+   *     there is none
    */
   public record Added(String kind, String field, int minor, int before) {
     private Added(String kind, String field, int minor) {

@@ -34,7 +34,9 @@ public final class Durations {
     return Optional.of(rest);
   }
 
-  /** Returns the seconds of a duration of whole hours, minutes and seconds. */
+  /**
+   * Parses a duration that consists of whole hours, minutes and seconds, and returns it in seconds.
+   */
   public static OptionalLong parseSeconds(String text) {
     Matcher parts = PARTS.matcher(text);
     if (text.isEmpty() || !parts.matches()) {

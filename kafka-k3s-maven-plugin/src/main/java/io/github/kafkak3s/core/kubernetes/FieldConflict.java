@@ -22,11 +22,11 @@ public record FieldConflict(
   private static final Pattern CONDITION = Pattern.compile("(!|no:|again:|)([^!=~]+)(!=|=|~|)(.*)");
   private static final Pattern SHOWN = Pattern.compile("\\{([^|}]+)\\|?([^}]*)}");
 
-  /** One test of the value at a path. */
+  /** A condition on the value at a path. */
   record Condition(String test, String path, String operand) {
     /**
-     * Evaluates the condition. A Flux or envsubst variable could have any value, so it never counts
-     * as different.
+     * Evaluates the condition. A {@code !=} condition never holds for a value that contains a Flux
+     * or envsubst variable, because the variable could expand to anything.
      */
     boolean holds(YamlNode value, Set<String> earlier) {
       String text = value == null ? "" : value.textAt();
@@ -87,7 +87,7 @@ public record FieldConflict(
     return path.equals(".") ? new String[0] : path.replace("*", index).split("/");
   }
 
-  /** Returns the location of the deepest key of the path that is present. */
+  /** Returns the location of the last key along the path that exists in the map. */
   private static Place keyPlace(YamlMap map, Place own, String[] path) {
     return path.length > 0 && map.at(path[0]) != null ? map.keyPlaceOf(path) : own;
   }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public enum FieldSyntax {
   /** A DNS label. */
   LABEL("not a valid name", Names::checkDnsLabel),
-  /** DNS labels joined by dots: the name of most objects. */
+  /** A DNS subdomain, which is the format of most object names. */
   NAME("not a valid name", Names::checkDnsSubdomain),
   /** The name of a container port. */
   PORT("not a port name", Names::checkPortName),
@@ -19,7 +19,7 @@ public enum FieldSyntax {
   KEY("not a label key", Names::checkLabelKey),
   /** The value of a label. */
   VALUE("not a label value", Names::checkLabelValue),
-  /** A map of labels: keys and values. */
+  /** A map of labels, in which both keys and values are validated. */
   LABELS("not a label value", Names::checkLabelValue),
   /** A map whose keys must be valid label keys. */
   KEYS("", text -> Optional.empty()),

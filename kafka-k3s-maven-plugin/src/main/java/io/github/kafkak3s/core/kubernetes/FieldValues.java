@@ -48,7 +48,7 @@ public final class FieldValues {
       if (min == Long.MIN_VALUE || !NUMBER.matcher(value).matches()) {
         return Optional.empty();
       }
-      // YAML 1.1 octal, as used for file modes such as 0755.
+      // Parse a number with a leading zero as octal, as YAML 1.1 does for file modes such as 0755.
       int radix = OCTAL.matcher(value).matches() ? 8 : 10;
       long number = Long.parseLong(value, radix);
       if (min <= number && number <= max) {

@@ -68,8 +68,8 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
   }
 
   /**
-   * Returns the form that Kubernetes stores: no fraction and the largest possible suffix. Any other
-   * form shows as permanent drift in tools such as Argo CD (see its FAQ).
+   * Returns the form that Kubernetes stores, which has no fraction and the largest possible suffix.
+   * Tools such as Argo CD report any other form as permanent drift (see the Argo CD FAQ).
    */
   public String toCanonicalForm() {
     if (form == Form.BINARY && isWhole(amount) && amount.compareTo(KIBI) >= 0) {
@@ -82,7 +82,7 @@ public record Quantity(BigDecimal amount, Form form) implements Comparable<Quant
       }
       return mantissa + (power == 0 ? "" : BINARY.get(power - 1));
     }
-    // Kubernetes rounds up to nano units.
+    // Round up to nano units, as Kubernetes does.
     BigInteger mantissa =
         amount.scaleByPowerOfTen(9).setScale(0, RoundingMode.CEILING).toBigIntegerExact();
     int step = 0;

@@ -4,7 +4,8 @@ import io.github.kafkak3s.core.diagnostics.Digits;
 import java.util.Locale;
 
 /**
- * The syntax of a CronJob's schedule (Kubernetes page "CronJob"; robfig/cron's standard parser).
+ * Validates CronJob schedules. The syntax follows the Kubernetes documentation page "CronJob" and
+ * the standard parser of robfig/cron.
  */
 public final class Schedules {
   private static final int[] LOWEST = {0, 0, 1, 1, 0};

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes YAML in a hand-written style, with short values inline and comments above their entries.
- * Intended for files whose schema determines each value's type.
+ * Writes YAML that looks hand-written, with short values inline and comments above their entries.
+ * It is intended for files whose schema determines each value's type.
  */
 public final class CommentedYaml {
   private static final int WIDTH = 100;

@@ -165,7 +165,8 @@ public final class JsonPatch {
   }
 
   /**
-   * Parses the last token as a list index below {@code bound}, without leading zeros (RFC 6901 §4).
+   * Parses the last token of a pointer as a list index. The index must be less than {@code bound}
+   * and have no leading zeros (RFC 6901 §4).
    */
   private static int parseIndex(JsonPointer path, int bound) throws Failure {
     String token = path.lastToken();

@@ -81,7 +81,7 @@ public final class JsonWriter {
   private static void appendText(StringBuilder out, String text) {
     out.append('"');
     int length = text.length();
-    // Copy runs of characters that need no escaping in bulk.
+    // Copy each run of characters that need no escaping with a single append.
     int from = 0;
     for (int i = 0; i < length; i++) {
       char c = text.charAt(i);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Parses Git merge conflict markers: ours after {@code <<<<<<<}, the optional base after
- * {@code |||||||}, and theirs from {@code =======} to {@code >>>>>>>}.
+ * Parses Git merge conflict markers. The "ours" side follows {@code <<<<<<<}, the optional merge
+ * base follows {@code |||||||}, and the "theirs" side runs from {@code =======} to {@code >>>>>>>}.
  */
 public final class MergeConflicts {
   private static final String START = "<<<<<<< ";
@@ -37,8 +37,9 @@ public final class MergeConflicts {
   }
 
   /**
-   * Returns our and their version of the text, or just the text if it has no complete conflict. The
-   * other side's lines are left empty to preserve line numbers.
+   * Returns the "ours" and "theirs" versions of the text, or only the text itself if it has no
+   * complete conflict. In each version, the lines of the other side are blanked to preserve line
+   * numbers.
    */
   public static List<String> splitIntoSides(String text) {
     if (firstConflictLine(text).isEmpty()) {

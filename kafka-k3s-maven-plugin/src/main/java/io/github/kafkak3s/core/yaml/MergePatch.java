@@ -7,7 +7,10 @@ import java.util.Map;
 public final class MergePatch {
   private MergePatch() {}
 
-  /** Returns the base with a patch on top: null removes, a map merges, anything else replaces. */
+  /**
+   * Applies a patch to a base map. A null in the patch removes the entry, a map is merged
+   * recursively, and any other value replaces the base value.
+   */
   public static YamlMap apply(YamlMap base, YamlMap patch) {
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(base.byName());
     for (YamlMap.Entry change : patch.entries()) {

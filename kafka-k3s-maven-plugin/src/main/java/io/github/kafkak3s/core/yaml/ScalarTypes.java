@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Predicts how Kubernetes tools type unquoted scalars. kubectl follows YAML 1.1 (go-yaml 2), and
- * Kustomize also reformats dates.
+ * Predicts the type that Kubernetes tools infer for unquoted scalars. kubectl follows YAML 1.1
+ * (go-yaml 2), and Kustomize also reformats dates.
  */
 public final class ScalarTypes {
   private static final int MAX_WORD_LENGTH = 5;
   private static final int MAX_NUMBER_LENGTH = 400;
 
-  /** The YAML 1.1 booleans, in lower case, capitalized or upper case only. */
+  /** The YAML 1.1 booleans. Only the lower-case, capitalized and upper-case spellings count. */
   private static final Set<String> BOOLEANS = Set.of(
       "y", "Y", "yes", "Yes", "YES", "n", "N", "no", "No", "NO", "on", "On", "ON", "off", "Off",
       "OFF", "true", "True", "TRUE", "false", "False", "FALSE");

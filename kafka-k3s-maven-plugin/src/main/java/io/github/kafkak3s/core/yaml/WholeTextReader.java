@@ -30,7 +30,7 @@ final class WholeTextReader extends StreamReader {
     this.ahead = hasTabs ? withoutTabs(codePoints) : codePoints;
   }
 
-  /** Replaces tabs with spaces, except indenting and escaped tabs. */
+  /** Replaces tabs with spaces, except for tabs in indentation and tabs after a backslash. */
   private static int[] withoutTabs(int[] codePoints) {
     int[] changed = codePoints;
     // As in libyaml, a tab cannot precede a block key, either at the start of a line or after a

@@ -13,9 +13,9 @@ public final class YamlMap extends YamlNode {
   /**
    * A key and its value.
    *
-   * @param key the key, located where the current value was written
-   * @param first the original key before any patch replaced the value; otherwise the same as
-   *     {@code key}
+   * @param key the key, with the source location at which the current value was written
+   * @param first the key from before any patch replaced the value; the same as {@code key} if no
+   *     patch did
    */
   public record Entry(YamlScalar key, YamlNode value, YamlScalar first) {
     /** Creates an unpatched entry. */
@@ -68,9 +68,9 @@ public final class YamlMap extends YamlNode {
   }
 
   /**
-   * Returns a copy with the key set, or this mapping if it already has that value.
+   * Returns a copy with the key set to the value, or this mapping if it already has that value.
    *
-   * @param key the key, located where the value was written
+   * @param key the key, with the source location at which the value was written
    */
   public YamlMap with(YamlScalar key, YamlNode value) {
     Entry old = entries.get(key.text());

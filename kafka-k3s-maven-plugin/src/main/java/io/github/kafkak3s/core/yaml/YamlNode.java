@@ -67,7 +67,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
 
   /** Returns this value's source location. */
   public final Place place() {
-    // Cached, because many rules request the same locations.
+    // Cache the location, because many rules request the same locations.
     if (place == null) {
       place = new Place(file, line, column, pointer());
     }

@@ -314,7 +314,7 @@ public final class YamlReader {
 
   private static boolean hasUnpairedSurrogate(String text) {
     for (int at = 0; at < text.length(); at += Character.charCount(text.codePointAt(at))) {
-      // A code point in this range is an unpaired surrogate.
+      // codePointAt combines valid pairs, so a result in the surrogate range is unpaired.
       int c = text.codePointAt(at);
       if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
         return true;

@@ -39,7 +39,8 @@ public final class YamlScalar extends YamlNode {
   }
 
   /**
-   * Wraps text from a non-YAML file as the value of a key under {@code data}.
+   * Wraps text from a non-YAML file in a scalar with the JSON pointer {@code /data/<key>}, as if
+   * the text were in a ConfigMap or Secret.
    *
    * @param line the text's line in the file; 0 for the whole file
    */

@@ -71,8 +71,8 @@ final class YamlText {
   }
 
   /**
-   * Returns whether the string can start unquoted. This is stricter about indicator characters than
-   * YAML requires.
+   * Returns whether the first characters of the string allow it to be written without quotes. This
+   * check is stricter about indicator characters than YAML requires.
    */
   private static boolean startsPlain(String text) {
     char first = text.charAt(0);

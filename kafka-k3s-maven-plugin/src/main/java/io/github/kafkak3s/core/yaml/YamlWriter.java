@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a tree as deterministic YAML: two-space indentation, indented list items, flow style only
- * for {@code {}} and {@code []}, {@code |} blocks for multi-line strings, no folding, and LF line
- * endings with a final newline. {@link YamlText} decides on quoting.
+ * Writes a tree as deterministic YAML. The output has two-space indentation, indented list items
+ * and LF line endings, and ends with a newline. Flow style is used only for {@code {}} and {@code
+ * []}. Multi-line strings are written as {@code |} blocks, and long lines are never folded. {@link
+ * YamlText} determines which strings are quoted.
  */
 public final class YamlWriter {
   private static final int INDENT = 2;
@@ -174,8 +175,8 @@ public final class YamlWriter {
   }
 
   /**
-   * Formats a decimal with a point and a signed exponent, so that YAML 1.1, YAML 1.2 and JSON read
-   * the same number.
+   * Formats a decimal so that YAML 1.1, YAML 1.2 and JSON read the same number. The result always
+   * has a decimal point, and an exponent always has a sign.
    */
   private static String formatDecimal(BigDecimal value) {
     BigDecimal number = value.stripTrailingZeros();

@@ -16,7 +16,7 @@ class ConfigChecksumTest {
 
   @Test
   void addingBrokersKeepsChecksum() {
-    // With twelve brokers, one pod name is a prefix of another.
+    // Use twelve brokers, so that one pod name is a prefix of another.
     assertEquals(before, checksum(Clusters.withDedicatedControllers(12, "{}")));
   }
 

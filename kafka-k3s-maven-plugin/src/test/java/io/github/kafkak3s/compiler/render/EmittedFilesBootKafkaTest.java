@@ -95,7 +95,10 @@ class EmittedFilesBootKafkaTest {
       "dedicated-1-2",
       new Expected(2, 1, 2, 1, Set.of("a", "b")));
 
-  /** Tests the oldest release with dedicated roles and the other releases with a single node. */
+  /**
+   * Returns the test cases: Kafka 3 runs with dedicated controllers and brokers, and later releases
+   * run as a single node.
+   */
   static Stream<Arguments> cases() {
     return LabBundles.RELEASES.stream()
         .filter(release -> !release.equals(LabBundles.RELEASE))
@@ -121,7 +124,10 @@ class EmittedFilesBootKafkaTest {
     }
   }
 
-  /** Runs a rehearsal, a config check, a disk loss and a shutdown on one three-node cluster. */
+  /**
+   * Runs a rehearsal, checks the config, and simulates a disk loss and a shutdown, all on the same
+   * three-node cluster.
+   */
   @Test
   void clusterSurvivesRollingUpdateAndDiskLoss() throws Exception {
     Path files = LabBundles.bundle("three-combined");
@@ -177,7 +183,7 @@ class EmittedFilesBootKafkaTest {
     assertEquals(
         Set.of("drill-0", "drill-1", "drill-2"),
         timeline.partitions().stream().map(Partition::partition).collect(Collectors.toSet()));
-    // Each pod dropped out of the ISR while it was down.
+    // A pod leaves the ISR while it is down, so the timeline must show an ISR of two.
     assertTrue(timeline.partitions().stream().anyMatch(each -> each.inSync().size() == 2));
     assertEquals(
         traffic.acknowledged(),
@@ -302,7 +308,8 @@ class EmittedFilesBootKafkaTest {
     }
     assertFalse(expected.isEmpty());
     assertEquals(expected, actual, pod.name());
-    // Only the bind address differs from the generated wildcard; names, order and ports match.
+    // The local pod binds to a loopback address instead of the wildcard address, so remove the
+    // address and compare only the listener names, order and ports.
     assertEquals(
         file.getProperty("listeners"),
         effective.get("listeners").value().replaceAll("127(\\.[0-9]+){3}", ""),

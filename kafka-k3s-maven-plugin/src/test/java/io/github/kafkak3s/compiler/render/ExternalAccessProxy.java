@@ -36,7 +36,8 @@ final class ExternalAccessProxy implements AutoCloseable {
   private static final int MAX_CLIENT_HELLO_BYTES = (1 << 14) + 5;
 
   /**
-   * The offset of the session ID in a ClientHello: two headers, the version and the random bytes.
+   * The offset of the session ID in a ClientHello. It follows the record header, the handshake
+   * header, the version and the random bytes.
    */
   private static final int BEFORE_SESSION = 5 + 4 + 2 + 32;
 

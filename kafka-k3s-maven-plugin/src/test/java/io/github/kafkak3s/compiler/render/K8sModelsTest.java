@@ -44,7 +44,7 @@ class K8sModelsTest {
     List<Manifest> manifests = Manifest.of(bundle);
     assertFalse(manifests.isEmpty(), "a bundle has objects");
     for (Manifest manifest : manifests) {
-      // SchemaTest validates custom resources against their own schemas.
+      // Skip custom resources, because SchemaTest validates them against their own schemas.
       if (manifest
           .root()
           .textAt("apiVersion")
@@ -56,7 +56,10 @@ class K8sModelsTest {
     }
   }
 
-  /** Each row replaces valid text with invalid text and gives a word expected in the error. */
+  /**
+   * Each test case replaces valid text in a manifest with invalid text. The third column is a word
+   * that the error message must contain.
+   */
   @ParameterizedTest(name = "{1} instead of {0}")
   @CsvSource(
       delimiter = '|',

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the alerts and the dashboard use only metrics that the real exporter was seen to
- * export.
+ * Tests that the alerts and the dashboard use only metrics that appear in the recorded output of
+ * the real exporter.
  */
 class MetricNamesTest {
   /** The metric and label names recorded by {@link MetricsConsequences}. */

@@ -52,7 +52,10 @@ class MetricsConsequences {
   @TempDir
   Path directory;
 
-  /** Kafka's SCRAM client formats numbers in the default locale and fails with non-ASCII digits. */
+  /**
+   * Switches to the root locale, because Kafka's SCRAM client formats numbers in the default locale
+   * and fails if that locale has non-ASCII digits.
+   */
   @BeforeAll
   static void useRootLocale() {
     Locale.setDefault(Locale.ROOT);

@@ -43,7 +43,8 @@ final class MetricsLab implements AutoCloseable {
   private static final long SECONDS = 180;
 
   /**
-   * Alerts that keep firing for the rest of the test. The test certificates expire within a day.
+   * The alerts that keep firing until the end of the test. The certificate alert is among them
+   * because the test certificates expire within a day.
    */
   private static final String LASTING = "KafkaGroupFallsBehind|KafkaCertificateExpires";
 
@@ -182,8 +183,8 @@ final class MetricsLab implements AutoCloseable {
   }
 
   /**
-   * Waits for temporary alerts to clear, then records the given failure description and starts
-   * measuring the time until its alerts fire.
+   * Begins a new failure scenario. Waits for temporary alerts to clear, then records the
+   * description of the failure and starts the timer that {@link #awaitAlert} reads.
    */
   void cause(String what) throws InterruptedException {
     await("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + LASTING + "\"})");
@@ -204,7 +205,6 @@ final class MetricsLab implements AutoCloseable {
     return String.join("\n", fired);
   }
 
-  /** Kills the exporter. */
   void killExporter() {
     exporter.destroyForcibly();
   }

@@ -32,7 +32,8 @@ class MetricsTest {
       assertTrue(expression.contains("{kafka_cluster=\"kafka/kafka\"}"), expression);
     }
     Map<String, Object> map = PatchesTest.treeOfFile(objects, "kafka-dashboard-configmap.yaml");
-    // Grafana's sidecar puts the dashboards of all clusters into one directory.
+    // The file name must be unique per cluster, because Grafana's sidecar puts all dashboards into
+    // one directory.
     String dashboard = (String) Trees.valueAt(map, "data", "kafka-kafka-kafka.json");
     assertEquals("Kafka kafka/kafka", Trees.valueAt(Trees.parseYaml(dashboard), "title"));
     for (String text : List.of(YamlWriter.write(alerts), dashboard)) {

@@ -79,7 +79,8 @@ public class SecuredClusterTest {
     assertEquals(5, cluster.connectAs(billing).consume(topic, "billing", 5));
 
     assertRefused("TopicAuthorization", cluster, shop, "produce", "orders.audit", "1");
-    // A user without any write permission cannot obtain a producer ID.
+    // The error is a cluster authorization error, because a user without any write permission
+    // cannot even obtain a producer ID.
     assertRefused("ClusterAuthorization", cluster, billing, "produce", topic, "1");
     assertRefused("GroupAuthorization", cluster, billing, "consume", topic, "others", "1");
     Path wrong = cluster.clientWithWrongPassword("orders-user-shop");

@@ -61,7 +61,8 @@ class StoppedClusterTest {
         while (pod.state() != State.DOWN && System.nanoTime() < grace) {
           Thread.sleep(100);
         }
-        // The last pods may wait for a stopped controller until the kubelet kills them.
+        // Kill the pod as the kubelet would, because the last pods may still be waiting for a
+        // controller that has already stopped.
         pod.kill();
       }
       LocalBundles.startAndAwaitReady(cluster);

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Tests reusing the volumes of another Kafka installation. Old nodes write data with different host
- * names, listeners and directories, then the nodes of a kafka.yaml start on the same disks.
+ * Tests reusing the volumes of another Kafka installation. First, the old installation's nodes
+ * write data, using different host names, listeners and directories. Then nodes generated from a
+ * kafka.yaml start on the same disks.
  */
 class TakenOverConsequences {
   private static final List<String> DIRECTORY_IDS =
@@ -43,7 +44,8 @@ class TakenOverConsequences {
       throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       List<BareNode> old = populateOldCluster(nodes, isDynamic, logDir);
-      // Voters use the addresses stored on their disks until they register new addresses.
+      // Keep the old host names resolvable, because the voters of a dynamic quorum use the
+      // addresses stored on their disks until they register new addresses.
       List<String> known = isDynamic ? List.of("kafka-0", "kafka-1", "kafka-2") : List.of();
       try (EmittedCluster cluster = EmittedCluster.of(release, kafkaYaml(release, logDir), known)) {
         for (int id = 0; id < 3; id++) {

@@ -51,7 +51,7 @@ public class TlsConsequences {
 
   /**
    * Simulates a GitOps sync, running the provisioner during the rolling update. Prints the longest
-   * write pause.
+   * time for which writes were blocked.
    */
   private static void applyChangeAndRoll(
       EmittedCluster cluster, String what, String kafkaYaml, LiveTraffic... traffic)

@@ -45,7 +45,7 @@ final class Trees {
     return valueAt(tree, steps) instanceof List<?> list ? list : List.of();
   }
 
-  /** Returns the string map at a path, such as labels. */
+  /** Returns the map of strings at a path, such as an object's labels. */
   static Map<String, String> textsAt(Object tree, Object... steps) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (valueAt(tree, steps) instanceof Map<?, ?> map) {

@@ -21,7 +21,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the users' Secrets of a cluster whose certificates cert-manager issues. */
+/** Tests the users' Secrets in a cluster whose certificates are issued by cert-manager. */
 class CertManagerSecretsTest {
   private static final String TLS = "tls: {certManager: {issuer: ca, kind: ClusterIssuer}}";
   private static final String USERS = "users: {shop: {namespace: web}}";

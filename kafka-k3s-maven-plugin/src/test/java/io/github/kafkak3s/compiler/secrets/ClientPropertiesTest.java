@@ -54,7 +54,6 @@ class ClientPropertiesTest {
     return new ProducerConfig(options).values();
   }
 
-  /** Returns the server-side SSL factory. */
   private SslFactory createServerSslFactory(Cluster cluster, String clientAuth) throws Exception {
     String secret = generateSecret(cluster, "orders-tls");
     Map<String, Object> options = new HashMap<>();

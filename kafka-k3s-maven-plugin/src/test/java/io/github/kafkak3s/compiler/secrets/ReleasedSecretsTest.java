@@ -83,7 +83,10 @@ class ReleasedSecretsTest {
         .get(0);
   }
 
-  /** Asserts that the released CA validates a certificate, and that its usage has not changed. */
+  /**
+   * Asserts that a new certificate is valid under the CA from the earlier plugin release, and has
+   * the same key usage as the certificate from that release.
+   */
   private static void assertIssuedLike(X509Certificate released, X509Certificate issued)
       throws IOException, GeneralSecurityException {
     X509Certificate ca = Identity.parseCertificates(

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests that every optional field is rendered and mapped. Removing the field from a golden
- * kafka.yaml must change the manifests, and {@link SourceMap} must map the change back to the
- * field.
+ * Tests that every optional kafka.yaml field affects the output and can be traced. Removing the
+ * field from a golden kafka.yaml must change the manifests, and {@link SourceMap} must map the
+ * change back to the field.
  */
 class EveryFieldTest {
   /**
@@ -183,7 +183,7 @@ class EveryFieldTest {
             entry.key(), withoutField((YamlMap) entry.value(), path.subList(1, path.size())));
   }
 
-  /** Returns the values in the files that differ from the other compilation. */
+  /** Returns all values from those files of a compilation that differ in the other compilation. */
   private static Set<SourceMap.Value> valuesInChangedFiles(
       Compilation compilation, Compilation other) {
     Set<SourceMap.Value> values = new LinkedHashSet<>();

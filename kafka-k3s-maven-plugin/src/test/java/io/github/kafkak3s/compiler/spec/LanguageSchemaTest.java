@@ -64,7 +64,8 @@ class LanguageSchemaTest {
   }
 
   private List<String> validateKafkaYaml(Path directory) throws IOException {
-    // The validator's YAML parser supports neither merge keys nor capitalized booleans.
+    // Rewrite the file first, because the validator's YAML parser supports neither merge keys nor
+    // capitalized booleans.
     String text = Files.readString(directory.resolve("kafka.yaml"))
         .replaceAll("<<: \\*zone, ", "roles: [broker], replicas: 1, storage: {size: 1Gi}, ")
         .replaceAll(": (True|False)", ": false");

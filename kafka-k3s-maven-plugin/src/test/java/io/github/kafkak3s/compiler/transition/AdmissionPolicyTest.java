@@ -144,7 +144,7 @@ class AdmissionPolicyTest {
 
   private static Map<String, Object> createScaleObject(long replicas) {
     Map<String, Object> scale = createObject("autoscaling/v1", "Scale", "kafka", "kafka");
-    // The API server omits zero replicas.
+    // Omit the replicas field if it is zero, as the API server does.
     scale.put("spec", replicas == 0 ? Map.of() : Map.of("replicas", replicas));
     scale.put("status", Map.of("selector", "kafka-k3s/cluster=kafka,kafka-k3s/pool=kafka"));
     return scale;

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 /**
  * Simulates the API server's admission control. Collects requests and evaluates them in one batch
  * with {@code tools/lab/cel}. The system property {@code kafka-k3s.admission} selects an
- * alternative evaluator, which {@code tools/lab/admission/build} builds from the API server's code.
+ * alternative evaluator, which {@code tools/lab/admission/build} builds from the API server's
+ * source code.
  */
 final class ApiServer {
   private static final Path PROGRAM =
@@ -62,7 +63,7 @@ final class ApiServer {
   void apply(String name, Bundle before, Bundle after) {
     Map<String, Map<String, Object>> old = parseObjects(before);
     parseObjects(after).forEach((id, object) -> {
-      // Admission policies do not apply to policies or bindings.
+      // Skip policies and their bindings, because admission policies do not apply to them.
       if (old.containsKey(id) && !id.startsWith("ValidatingAdmission")) {
         update(name + ", " + object.get("kind"), old.get(id), object);
       }

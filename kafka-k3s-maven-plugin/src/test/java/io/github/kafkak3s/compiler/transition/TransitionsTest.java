@@ -174,8 +174,9 @@ class TransitionsTest {
             + "remove-controller --controller-id $id --controller-directory-id $(" + tool
             + "describe --replication | awk \"\\$1 == $id {print \\$2}\"); done",
         steps.get(0).command());
-    // No restart step: with two of five voters removed, no other controller may restart.
-    // The provisioner unregisters the removed brokers, so that is not a manual step either.
+    // Expect no step about restarting pods: with two of five voters removed, no other controller
+    // may restart. Expect no step to unregister the removed brokers either, because the provisioner
+    // does that.
     assertEquals(
         List.of(TransitionRules.QUORUM_CHANGE),
         steps.stream().map(ManualStep::rule).toList());

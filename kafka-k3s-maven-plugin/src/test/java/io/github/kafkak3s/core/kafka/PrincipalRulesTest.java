@@ -75,7 +75,8 @@ class PrincipalRulesTest {
         subjectOf("RULE:^CN=(.*?),OU=(.*?),O=(.*?),C=(.*?)$/$2/", "kafka"));
     assertEquals("CN=node-kafka", subjectOf("RULE:^CN=node-(.*)$/$1/", "kafka"));
     assertEquals("CN=kafka,O=Example", subjectOf("DEFAULT", "CN=kafka,O=Example"));
-    // Kafka compares strings, and formats subjects without a space after the comma.
+    // No subject maps to this name, because Kafka compares strings and formats subjects without a
+    // space after the comma.
     assertEquals("none", subjectOf("DEFAULT", "CN=kafka, O=Example"));
     assertEquals("none", subjectOf("DEFAULT", "kafka"));
     assertEquals("none", subjectOf("RULE:^CN=(.*?)$/$1/U", "kafka"));

@@ -33,7 +33,10 @@ class KustomizeReadsTest {
           + "|[-+]?(\\.[0-9]+|[0-9][0-9_]*(\\.[0-9]*)?)([eE][-+]?[0-9]{1,2})?"
           + "|[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
 
-  /** Kustomize cannot round-trip keys longer than 1,024 bytes, or the key {@code "<<"}. */
+  /**
+   * The maximum length of a test key. Kustomize cannot round-trip keys longer than 1,024 bytes, or
+   * the key {@code "<<"}.
+   */
   private static final int LONGEST_KEY = 300;
 
   @TempDir
@@ -66,9 +69,8 @@ class KustomizeReadsTest {
     List<Object> list = new ArrayList<>();
     for (String text : texts) {
       data.put("key-" + data.size(), text);
-      if (!(text.startsWith("\t")
-          && text.contains(
-              "\n"))) { // Kustomize corrupts multi-line annotations that start with a tab.
+      // Kustomize corrupts multi-line annotations that start with a tab, so skip such strings.
+      if (!(text.startsWith("\t") && text.contains("\n"))) {
         annotations.put("example.org/" + annotations.size(), text);
       }
       list.add(Map.of("name", text, "value", text));

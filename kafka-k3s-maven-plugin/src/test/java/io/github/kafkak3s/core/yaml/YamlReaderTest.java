@@ -444,7 +444,7 @@ class YamlReaderTest {
         && scalar.getValue().equals("<<");
   }
 
-  @SuppressWarnings("unchecked") // shape() returns a map for a mapping node
+  @SuppressWarnings("unchecked") // safe, because a mapping node becomes a map
   private static void merge(Node source, Map<String, Object> into) {
     if (source instanceof SequenceNode list) {
       list.getValue().forEach(item -> merge(item, into));
