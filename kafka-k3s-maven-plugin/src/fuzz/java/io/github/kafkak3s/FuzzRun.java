@@ -36,14 +36,12 @@ public final class FuzzRun {
   /** The code under test. */
   @FunctionalInterface
   public interface Step {
-    /** Runs the code under test with one input. */
     void accept(byte[] input) throws IOException;
   }
 
   /** Converts a fuzz input to human-readable files. */
   @FunctionalInterface
   public interface InputWriter {
-    /** Writes the files generated from the input to a directory. */
     void write(byte[] input, Path directory) throws IOException;
   }
 

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
 /**
- * The seed corpus for the fuzzers. Without seeds, a fuzzer spends a long time on short inputs that
- * cause few mutations.
+ * The seed corpus for the fuzzers. Without seeds, a fuzzer wastes time on inputs that are too short
+ * to trigger more than a few mutations.
  */
 public final class Seeds {
   private static final int INPUTS = 100;

@@ -21,12 +21,12 @@ public final class CaseFiles {
 
   private CaseFiles() {}
 
-  /** Returns the repository's root. */
+  /** Returns the root directory of the Git repository. */
   public static Path repository() {
     return Path.of("..").toAbsolutePath().normalize();
   }
 
-  /** Returns the directory of a group of cases. */
+  /** Returns the directory under {@code src/test/resources} that holds a group of test cases. */
   public static Path groupDirectory(String name) {
     return RESOURCES.resolve(name).toAbsolutePath();
   }
@@ -36,7 +36,7 @@ public final class CaseFiles {
     return Path.of("target", name + System.getProperty("kafka-k3s.fork", "")).toAbsolutePath();
   }
 
-  /** Returns the case directories of a group, sorted. */
+  /** Returns the directory of each test case in a group, sorted. */
   public static List<Path> cases(String group) throws IOException {
     try (Stream<Path> entries = Files.list(groupDirectory(group))) {
       return entries.filter(Files::isDirectory).sorted().toList();

@@ -10,7 +10,6 @@ public final class Choices {
   private final byte[] bytes;
   private int at;
 
-  /** Creates a sequence of choices from the given bytes. */
   public Choices(byte[] bytes) {
     this.bytes = bytes.clone();
   }

@@ -96,7 +96,6 @@ public record Classpath(String name, List<Path> jars) {
     }
   }
 
-  /** Returns the jars as URLs for a class loader. */
   public URL[] urls() throws MalformedURLException {
     URL[] urls = new URL[jars.size()];
     for (int i = 0; i < urls.length; i++) {

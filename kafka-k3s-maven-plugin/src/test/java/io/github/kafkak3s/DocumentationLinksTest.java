@@ -121,7 +121,10 @@ class DocumentationLinksTest {
     return missing;
   }
 
-  /** Returns whether a heading contains the title, because messages may shorten a title. */
+  /**
+   * Returns whether any heading of the page contains the title. A partial match is enough, because
+   * messages may shorten a title.
+   */
   private static boolean hasSection(Path page, String title) throws IOException {
     return anchors(page).stream().anyMatch(anchor -> anchor.contains(toAnchor(title)));
   }

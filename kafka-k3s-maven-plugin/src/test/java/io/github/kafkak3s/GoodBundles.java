@@ -9,9 +9,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Valid bundles in {@code lint/bases} that tests modify to trigger findings. Each is either
- * hand-written manifests or a {@code kafka.yaml}. The {@code environment} bundle is stored in full,
- * and others such as {@code script.patch} are stored as a {@link LinePatch} against it.
+ * The valid bundles in {@code lint/bases}, which tests modify to trigger findings. Each bundle
+ * consists of either hand-written manifests or a {@code kafka.yaml}. The {@code environment} bundle
+ * is stored in full. Other bundles are stored as a {@link LinePatch} against it, in files such as
+ * {@code script.patch}.
  */
 public final class GoodBundles {
   private static final Path GROUP = CaseFiles.groupDirectory("lint/bases");
@@ -19,7 +20,6 @@ public final class GoodBundles {
 
   private GoodBundles() {}
 
-  /** Returns the bundle names, sorted. */
   public static SortedSet<String> names() throws IOException {
     SortedSet<String> names = new TreeSet<>();
     try (Stream<Path> entries = Files.list(GROUP)) {
@@ -30,7 +30,6 @@ public final class GoodBundles {
     return names;
   }
 
-  /** Returns the files of a bundle, keyed by name. */
   public static SortedMap<String, String> readFiles(String name) throws IOException {
     Path patch = GROUP.resolve(name + PATCH);
     return Files.exists(patch)

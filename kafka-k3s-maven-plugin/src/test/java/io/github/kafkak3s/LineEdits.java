@@ -66,7 +66,6 @@ public final class LineEdits {
     return new LineEdits(lines(old), lines(now)).edits();
   }
 
-  /** Applies edits to a text. */
   public static String apply(String text, List<String> edits) {
     List<String> old = lines(text);
     List<String> now = new ArrayList<>();
@@ -104,7 +103,7 @@ public final class LineEdits {
     return String.join("\n", now);
   }
 
-  /** Removes the test expectation from a line. */
+  /** Removes the trailing {@code # expect:} comment from a line. */
   public static String withoutExpectation(String line) {
     int at = line.indexOf(MARKER);
     return at < 0 ? line : line.substring(0, at).stripTrailing();

@@ -25,7 +25,10 @@ public final class LinePatch {
     return of(old, Map.of(), now);
   }
 
-  /** Computes a patch in which a file may also be based on one of the {@code further} files. */
+  /**
+   * Computes a patch in which a new file may also be expressed as edits to one of the given
+   * additional files.
+   */
   public static String of(
       Map<String, String> old, Map<String, String> further, SortedMap<String, String> now) {
     StringBuilder patch = new StringBuilder();
@@ -60,13 +63,13 @@ public final class LinePatch {
   }
 
   /**
-   * Returns a file's kind, such as {@code configmap.yaml} for {@code kafka/kafka-configmap.yaml}.
+   * Returns the part of a file name that indicates its kind, such as {@code configmap.yaml} for
+   * {@code kafka/kafka-configmap.yaml}.
    */
   private static String kind(String name) {
     return name.replaceFirst(".*[-/]\\d*", "");
   }
 
-  /** Applies a patch to the old files and returns the result. */
   public static SortedMap<String, String> apply(Map<String, String> old, String patch) {
     SortedMap<String, String> now = new TreeMap<>(old);
     List<String> lines = patch.lines().toList();

@@ -44,7 +44,6 @@ public final class ManifestMutator {
     return List.copyOf(comments);
   }
 
-  /** Returns the text with one or more mutations. */
   public String mutate(String text, Choices choices) {
     int way = choices.nextIntBelow(8);
     if (way < 2) {

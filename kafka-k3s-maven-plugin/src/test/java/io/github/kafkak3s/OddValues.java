@@ -9,7 +9,7 @@ import java.util.List;
 public final class OddValues {
   private static final String DIGITS = "9".repeat(400);
 
-  /** The values, as raw YAML text. */
+  /** The unusual values, as raw YAML text. */
   public static final List<String> WORDS = List.of(
       "",
       "~",

@@ -17,7 +17,10 @@ public final class PageFiles {
   private static final Pattern JAVA_CLASS =
       Pattern.compile("^public class (\\w+)", Pattern.MULTILINE);
 
-  /** The pages about ecosystem tools. The first page has the kafka.yaml that they all share. */
+  /**
+   * The documentation pages about ecosystem tools. The first page contains the kafka.yaml that all
+   * of these pages use.
+   */
   private static final List<String> ECOSYSTEM_PAGES =
       List.of("ecosystem-tools", "kafka-streams", "kafka-connect", "schema-registry", "web-ui");
 

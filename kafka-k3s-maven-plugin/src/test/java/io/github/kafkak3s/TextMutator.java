@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Mutates indentation-based text. It replaces values with unexpected values; drops, duplicates,
- * moves or borrows indented blocks; turns values into lists or maps; and cuts or inserts
- * characters.
+ * Mutates indented text such as YAML. It replaces values with unusual ones, turns values into lists
+ * or maps, and deletes or inserts characters. It also drops, duplicates or moves indented blocks,
+ * or copies them from other texts.
  */
 public final class TextMutator {
   private static final int MAX_EDITS = 8;
@@ -29,7 +29,6 @@ public final class TextMutator {
     this.words = List.copyOf(words);
   }
 
-  /** Returns the text with one or more mutations. */
   public String mutate(String text, Choices choices) {
     List<String> lines = new ArrayList<>(text.lines().toList());
     int edits = 1 + choices.nextIntBelow(MAX_EDITS);

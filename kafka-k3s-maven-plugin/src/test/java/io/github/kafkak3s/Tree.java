@@ -39,7 +39,7 @@ final class Tree {
     this.kind = kind;
   }
 
-  /** Parses as many documents of a text as are readable. */
+  /** Parses the YAML documents in a text, ignoring any parse errors. */
   static Tree parse(String text) {
     Tree documents = new Tree(Kind.LIST);
     YamlReader.readAll("", text, YamlLimits.MANIFESTS, new Findings())
@@ -73,7 +73,6 @@ final class Tree {
     return tree;
   }
 
-  /** Creates a string scalar. */
   static Tree text(String text) {
     Tree tree = new Tree(Kind.TEXT);
     tree.text = text;
@@ -97,12 +96,10 @@ final class Tree {
     children = other.children;
   }
 
-  /** Returns whether this node is a map or a list. */
   boolean isCollection() {
     return kind == Kind.MAP || kind == Kind.LIST;
   }
 
-  /** Returns the number of nodes in this subtree. */
   int size() {
     int size = 1;
     for (Tree child : children) {
@@ -111,7 +108,6 @@ final class Tree {
     return size;
   }
 
-  /** Returns the documents as block-style YAML. */
   String toBlockYaml() {
     StringBuilder out = new StringBuilder();
     for (Tree document : children) {

@@ -95,7 +95,6 @@ public final class TreeMutator {
     }
   }
 
-  /** Applies one or more mutations to the documents. */
   void mutate(Tree documents, Choices choices) {
     int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits; i++) {
@@ -152,7 +151,8 @@ public final class TreeMutator {
         value.key = isOdd ? oddKey(choices) : choices.of(List.copyOf(byKey.keySet()));
       }
       case 15 -> {
-        // The alias is only valid if it comes after the anchor; otherwise it tests error handling.
+        // The alias may end up before its anchor. That is invalid YAML, which is useful for testing
+        // the error handling.
         Tree other = choices.of(spots).value();
         value.anchor = "n";
         if (choices.nextIntBelow(2) == 0 && other.kind == Kind.MAP) {
@@ -182,7 +182,6 @@ public final class TreeMutator {
     }
   }
 
-  /** Returns an unusual map key. */
   private String oddKey(Choices choices) {
     String word = choices.of(words);
     return word.isEmpty() || word.startsWith("&") || word.startsWith("|") ? "\"\"" : word;

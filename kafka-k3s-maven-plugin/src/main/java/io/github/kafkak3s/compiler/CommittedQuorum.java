@@ -39,7 +39,7 @@ final class CommittedQuorum {
    *
    * @param allConfigMaps all ConfigMaps of the committed cluster, including those of node pools
    *     that were removed from kafka.yaml
-   * @param isRenewed whether to adopt the current defaults that do not restart pods
+   * @param isRenewed whether the bundle adopts all current defaults that need no pod restart
    */
   static FormedQuorum read(
       Collection<String> configMaps,

@@ -26,12 +26,12 @@ import java.util.TreeMap;
 
 /**
  * The committed StatefulSets of one cluster, limited to the pools that are still in kafka.yaml.
- * Used to find the bundle's defaults and to predict pod restarts.
+ * They are used to find the bundle's defaults version and to predict pod restarts.
  *
  * @param texts the StatefulSet manifests by file name, without the generated-file header
  * @param provisioner the manifest of the provisioner's Job or Deployment; empty if there is neither
- * @param configMaps the manifests of the ConfigMaps of the pools and the provisioner
- * @param hasFirstPolicy see {@link Defaults#hasFirstPolicy}
+ * @param configMaps the ConfigMap manifests of the pools and the provisioner
+ * @param hasFirstPolicy whether the bundle has the first version of the admission policy
  * @param quorum the KRaft quorum that the pods are configured with
  * @param accepted the breaking changes that users have accepted
  */
@@ -105,7 +105,8 @@ record CommittedStatefulSets(
     String namespace = file.metadata().effectiveNamespace();
     boolean isOther = quorum.isScaledUp()
         && texts.values().stream().noneMatch(text -> namespaceOf(text).equals(namespace));
-    // Moving to another namespace creates a new cluster with a new quorum.
+    // If a scaled-up cluster moves to another namespace, discard its committed quorum, because the
+    // move creates a new cluster.
     return new CommittedStatefulSets(
         texts,
         provisioner,
@@ -118,7 +119,6 @@ record CommittedStatefulSets(
         committed.accepted(file.directory(), directory));
   }
 
-  /** Strips the generated-file header. */
   private static String withoutHeader(String text) {
     return text.substring(Math.min(HEADER.length(), text.length()));
   }

@@ -15,13 +15,13 @@ import java.util.Map;
  *     environments
  * @param files the cluster definition of each bundle, by bundle directory
  * @param environments the environment names; empty if the file declares none
- * @param images the content of images.txt: the fully qualified images of all bundles, sorted, one
- *     per line
+ * @param images the content of images.txt, which lists the fully qualified images of all bundles,
+ *     sorted, one per line
  * @param copies the source file of each extra manifest, by its path in the output directory, such
  *     as {@code kafka/console.yaml}
  * @param notes informational messages that are not findings
- * @param overlaps the reason why environments cannot share a Kubernetes cluster, by their
- *     directories
+ * @param overlaps a message for each group of environments that cannot share a Kubernetes cluster,
+ *     keyed by their bundle directories
  */
 public record Compilation(
     String text,

@@ -51,7 +51,7 @@ final class Environments {
             .toList());
   }
 
-  /** Adds the next cluster of the file. */
+  /** Adds the compiled output of the next cluster in kafka.yaml. */
   void add(Rendering rendering, ExtraManifests.Selection extras) {
     KafkaFile file = rendering.file();
     for (Finding finding : rendering.findings().sorted()) {

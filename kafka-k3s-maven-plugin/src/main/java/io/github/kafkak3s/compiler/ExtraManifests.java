@@ -106,7 +106,8 @@ final class ExtraManifests {
       return;
     }
     String fileName = path.getFileName().toString();
-    // Two names that differ only in case are one file on Windows and macOS.
+    // Compare in lower case, because names that differ only in case refer to the same file on
+    // Windows and macOS.
     if (!names.add(fileName.toLowerCase(Locale.ROOT))) {
       findings.add(
           PATCH_FAILED,

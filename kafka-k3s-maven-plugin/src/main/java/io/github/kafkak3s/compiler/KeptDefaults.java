@@ -16,13 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Chooses the {@link Defaults} (the versions of the generated output) for each cluster.
+ * Chooses the {@link Defaults} (the versions of the generated output) for each cluster. This class
+ * is thread-safe.
  *
- * <p>A new cluster gets the newest defaults. A committed cluster keeps its defaults, so that a
- * plugin upgrade alone changes no file. The Kafka pods, the provisioner and the admission policy
- * are each upgraded only when a change to kafka.yaml affects them anyway. Such a change is detected
- * by rendering the cluster, which is then rendered again with the newer defaults. This class is
- * thread-safe.
+ * <p>A new cluster gets the newest defaults. A cluster with a committed bundle keeps its defaults,
+ * so that a plugin upgrade alone does not change any file. The Kafka pods, the provisioner and the
+ * admission policy are each upgraded only when a change to kafka.yaml affects them anyway. To
+ * detect such a change, the cluster is first rendered with its existing defaults, and then rendered
+ * again with the newer defaults if needed.
  */
 final class KeptDefaults {
   private final Optional<CommittedBundles> bundles;
@@ -41,7 +42,10 @@ final class KeptDefaults {
     }
   }
 
-  /** Renders a cluster with the appropriate defaults. */
+  /**
+   * Renders a cluster with the defaults of its committed bundle, upgraded where possible, or with
+   * the defaults for a new bundle.
+   */
   Rendering render(KafkaFile file) {
     if (bundles.isEmpty()) {
       return Rendering.of(file, defaultsForNewBundle(file), "", catalogues);

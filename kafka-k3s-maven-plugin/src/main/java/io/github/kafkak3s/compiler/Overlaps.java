@@ -16,7 +16,10 @@ import java.util.TreeSet;
 final class Overlaps {
   private static final int MAX_NAMED = 3;
 
-  /** The bundle directories that use each resource, such as {@code node port 31092}. */
+  /**
+   * Maps each resource, such as {@code node port 31092}, to the directories of the bundles that use
+   * it.
+   */
   private final Map<String, List<String>> claims = new LinkedHashMap<>();
 
   /** Adds the objects of one bundle. */

@@ -32,7 +32,7 @@ final class PlacementReader {
   private PlacementReader() {}
 
   /**
-   * Reads the text of a cluster's ConfigMaps.
+   * Reads the brokers and replication factors from the text of a cluster's ConfigMaps.
    *
    * @param defaultFactor the committed default replication factor; {@code Integer.MAX_VALUE} if
    *     unknown

@@ -146,8 +146,8 @@ public record SourceMap(KafkaFile file) {
   }
 
   /**
-   * Returns the location of the topic or user in a provisioner line such as {@code topic orders
-   * partitions=12}.
+   * Returns the source location of the topic or user that is named in a line of the provisioner's
+   * state file, such as {@code topic orders partitions=12}.
    */
   private Place topicsOrUsersPlace(String line) {
     String[] words = line.split("[ =]", 3);
@@ -321,7 +321,8 @@ public record SourceMap(KafkaFile file) {
       return poolFieldLocation(
           file.spec().firstPoolWithRole(Role.CONTROLLER).orElse(pool), "replicas");
     }
-    // The default replication settings are derived from the broker count.
+    // Point to the broker pool's replicas field, because the default replication settings are
+    // derived from the broker count.
     return name.endsWith("replication.factor")
             || name.endsWith("min.insync.replicas")
             || name.endsWith("min.isr")
@@ -330,8 +331,8 @@ public record SourceMap(KafkaFile file) {
   }
 
   /**
-   * Returns the location of a cluster-level field, or of the pool's field if it exists only on
-   * pools.
+   * Returns the source location of a field, which is either a cluster-level field or a field of the
+   * given pool.
    */
   private Place fieldLocation(String pool, String name) {
     return switch (name) {
@@ -349,7 +350,7 @@ public record SourceMap(KafkaFile file) {
     return nearestKeyLocation(path.toArray(String[]::new));
   }
 
-  /** Returns the location of the deepest key of the path that is present in kafka.yaml. */
+  /** Returns the source location of the last key in the path that is present in kafka.yaml. */
   private Place nearestKeyLocation(String... path) {
     return file.tree().at(path[0]) == null
         ? file.metadata().get(Metadata.NAME).place()

@@ -52,7 +52,10 @@ final class BackupCases {
   private static final int RETRY = 1;
   private static final int NEEDS_USER = 2;
 
-  /** A topic whose record with offset n has the timestamp {@link #historyStart} + n. */
+  /**
+   * The name of a topic in which the record at offset n has the timestamp {@link #historyStart} +
+   * n.
+   */
   private static final String HISTORY = "history";
 
   private static final TopicPartition HISTORY_0 = new TopicPartition(HISTORY, 0);

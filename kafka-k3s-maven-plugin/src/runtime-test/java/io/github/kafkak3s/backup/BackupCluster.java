@@ -49,7 +49,10 @@ final class BackupCluster implements AutoCloseable {
       return this;
     }
 
-    /** Waits for the given exit code, and returns the output. */
+    /**
+     * Waits for the process to exit, asserts that it has the given exit code, and returns its
+     * output.
+     */
     String awaitExit(int exitCode) throws Exception {
       assertTrue(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), output());
       assertEquals(exitCode, process.exitValue(), output());
@@ -120,7 +123,10 @@ final class BackupCluster implements AutoCloseable {
     return volume(broker, disk).resolve("kraft");
   }
 
-  /** Starts the backup program next to a broker. Later settings override earlier ones. */
+  /**
+   * Starts the backup program on the volumes of the given broker. If a setting occurs twice, the
+   * later value is used.
+   */
   Run start(String command, int broker, String password, String... settings) throws IOException {
     Path directory = newDirectory();
     List<String> lines = new ArrayList<>(List.of(

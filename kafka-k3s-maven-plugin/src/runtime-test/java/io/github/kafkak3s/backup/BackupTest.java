@@ -8,7 +8,9 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Backup and restore on one release. {@link BackupConsequences} covers all releases. */
+/**
+ * Tests backup and restore on one Kafka release. {@link BackupConsequences} covers all releases.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
 @Tag("slow")
 class BackupTest {

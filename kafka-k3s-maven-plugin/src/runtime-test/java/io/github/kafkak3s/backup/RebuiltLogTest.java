@@ -140,7 +140,10 @@ class RebuiltLogTest {
     return RebuiltLog.build(directory.resolve("0"), endOffset, directory.resolve("rebuilt"));
   }
 
-  /** Returns offset and value of each record, and checks that no batch refers to a producer. */
+  /**
+   * Returns the offset and value of each rebuilt record, and asserts that no batch has a producer
+   * id.
+   */
   private List<String> records() throws IOException {
     List<String> records = new ArrayList<>();
     for (Path file : Disk.list(directory.resolve("rebuilt"))) {

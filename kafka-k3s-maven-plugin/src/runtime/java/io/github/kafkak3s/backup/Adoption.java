@@ -54,7 +54,10 @@ final class Adoption {
     this.broker = disks.get(0).brokerId();
   }
 
-  /** Has Kafka validate the new topic without creating it, and returns its effective config. */
+  /**
+   * Sends a validate-only request to create the topic, and returns the config that the topic would
+   * have.
+   */
   Config validate() throws BackupException, ExecutionException, InterruptedException {
     try {
       return admin

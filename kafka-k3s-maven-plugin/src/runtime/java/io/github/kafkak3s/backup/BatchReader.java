@@ -45,7 +45,10 @@ final class BatchReader implements Closeable {
   private long nextOffset;
   private int size;
 
-  /** Opens a segment. Data from the end offset on is never read, since it may be incomplete. */
+  /**
+   * Opens a segment file. Data at or after the end offset is never read, because it may be
+   * incomplete.
+   */
   BatchReader(Path file, long endOffset) throws IOException {
     this.file = file;
     this.endOffset = endOffset;
@@ -53,7 +56,7 @@ final class BatchReader implements Closeable {
     this.in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
   }
 
-  /** Returns the offset in the name of a segment file. */
+  /** Returns the base offset of a segment, parsed from its file name. */
   static long baseOffsetOf(Path segment) {
     return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
   }
@@ -122,7 +125,9 @@ final class BatchReader implements Closeable {
     return batch.getShort(position + Short.BYTES) == 1;
   }
 
-  /** Turns the current batch into an empty batch with the same offsets, as compaction does. */
+  /**
+   * Turns the current batch into an empty batch with the same offset range, as log compaction does.
+   */
   void removeRecords(long newMaxTimestamp) {
     size = HEADER_SIZE;
     batch.putInt(LENGTH, size - LEADER_EPOCH);
@@ -138,7 +143,7 @@ final class BatchReader implements Closeable {
   void writeWithoutProducer(OutputStream out) throws IOException {
     batch.putInt(LEADER_EPOCH, 0);
     batch.putShort(ATTRIBUTES, (short) (batch.getShort(ATTRIBUTES) & ~TRANSACTIONAL));
-    // Sets the producer's id, epoch and sequence number to -1.
+    // Set the producer id, producer epoch and base sequence to -1, which means "no producer".
     Arrays.fill(batch.array(), PRODUCER_ID, RECORD_COUNT, (byte) -1);
     batch.putInt(CRC, checksum());
     out.write(batch.array(), 0, size);

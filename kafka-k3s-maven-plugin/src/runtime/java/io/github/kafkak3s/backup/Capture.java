@@ -85,12 +85,15 @@ final class Capture {
     return manifest;
   }
 
-  /** Returns the topics that were left out because part of their records is in remote storage. */
+  /**
+   * Returns the topics that were skipped because some of their records are in remote (tiered)
+   * storage.
+   */
   Set<String> tieredTopics() {
     return tieredTopics;
   }
 
-  /** Returns the partitions that were left out because the broker's replica is not in sync. */
+  /** Returns the partitions that were skipped because this broker's replica is not in sync. */
   Set<String> laggingPartitions() {
     return laggingPartitions;
   }

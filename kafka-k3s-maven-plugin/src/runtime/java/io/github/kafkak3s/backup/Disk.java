@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * because Kafka rejects unknown directories there.
  */
 final class Disk {
-  /** The share of a volume that must stay free for the broker, which exits if its disk is full. */
+  /** The percentage of a volume that must stay free, because a broker exits if its disk is full. */
   private static final int RESERVED_PERCENT = 5;
 
   private final Path volume;
@@ -24,7 +24,7 @@ final class Disk {
     this.logDirectory = logDirectory;
   }
 
-  /** Parses {@code <mount path>=<log directory>}. */
+  /** Parses a command-line argument of the form {@code <mount path>=<log directory>}. */
   static Disk parse(String argument) {
     String[] paths = argument.split("=", 2);
     return new Disk(Path.of(paths[0]), Path.of(paths[1]));
@@ -38,12 +38,14 @@ final class Disk {
     return volume.resolve("kafka-k3s-backup");
   }
 
-  /** Returns the directory of the hard links that restic reads. */
+  /**
+   * Returns the directory that holds the hard links to the segment files, which restic backs up.
+   */
   Path linksDirectory() {
     return workDirectory().resolve("links");
   }
 
-  /** Returns the directory to which restic restores. */
+  /** Returns the directory into which restic downloads segment files during a restore. */
   Path downloadsDirectory() {
     return workDirectory().resolve("downloads");
   }
@@ -72,7 +74,10 @@ final class Disk {
     }
   }
 
-  /** Returns whether Kafka uses a partition directory for the topic with the given id. */
+  /**
+   * Returns whether the {@code partition.metadata} file in a partition directory contains the given
+   * topic id.
+   */
   static boolean belongsToTopic(Path partition, String topicId) throws IOException {
     Path metadata = partition.resolve("partition.metadata");
     return Files.exists(metadata) && Files.readString(metadata).contains(topicId);

@@ -76,7 +76,6 @@ final class Download {
     return diskOf.get(partition);
   }
 
-  /** Returns the rebuilt directory of a partition. */
   Path rebuiltDirectory(TopicPartition partition) {
     return assignedDisk(partition).downloadsDirectory().resolve("rebuilt/" + partition.partition());
   }

@@ -51,11 +51,13 @@ public final class Main {
   }
 
   /**
-   * Runs a command. Exits with 1 if a retry may succeed, and with 2 if the user has to act first.
+   * Runs a command. Exits with code 1 if a retry may succeed, or with code 2 if the user has to fix
+   * something first.
    *
-   * @param arguments {@code backup}, {@code restore} or {@code prune}; the directory with the
-   *     settings; except for {@code prune}, the broker's pod name and each of its disks as
-   *     {@code <mount path>=<log directory>}
+   * @param arguments the command ({@code backup}, {@code restore} or {@code prune}) and the
+   *     directory that contains the settings. For {@code backup} and {@code restore}, these are
+   *     followed by the broker's pod name and one {@code <mount path>=<log directory>} argument per
+   *     disk.
    */
   public static void main(String[] arguments) {
     // Discard stderr, because the Kafka client logs every connection attempt to it.
@@ -124,9 +126,10 @@ public final class Main {
   }
 
   private void execute(Report report) throws IOException, ExecutionException, InterruptedException {
-    // This file detects a killed backup: it survives a container restart, but not the pod's
-    // deletion. The restarted container only removes the hard links and does not retry, because a
-    // second kill would leave the links in place until the next backup.
+    // This marker file reveals that an earlier attempt was killed, because it survives a container
+    // restart (but not the deletion of the pod). The restarted container only removes the hard
+    // links. It does not retry the backup, because a second kill would leave the links in place
+    // until the next backup.
     Path attempt = Path.of(System.getProperty("java.io.tmpdir"), "kafka-k3s-" + command);
     if (isBackup && Files.exists(attempt)) {
       throw new BackupException("The backup was killed, most likely for lack of memory. Increase"

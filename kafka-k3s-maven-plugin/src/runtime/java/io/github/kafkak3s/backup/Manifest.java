@@ -91,7 +91,10 @@ final class Manifest {
       return tree.child("config").toMap();
     }
 
-    /** Returns a partition if its segments are in this snapshot. */
+    /**
+     * Returns the partition with the given number, or empty if its segments are not in this
+     * snapshot.
+     */
     Optional<Partition> partition(int number) {
       PropertyTree partition = tree.child(number);
       return partition.has("end") ? Optional.of(new Partition(partition)) : Optional.empty();
@@ -116,8 +119,8 @@ final class Manifest {
     }
 
     /**
-     * Returns the path in the snapshot of the directory that contains this partition's directory,
-     * which is named after the partition number.
+     * Returns the parent of this partition's directory, as a path inside the snapshot. The
+     * partition's directory is named after the partition number.
      */
     String parent() {
       return tree.getString("parent");

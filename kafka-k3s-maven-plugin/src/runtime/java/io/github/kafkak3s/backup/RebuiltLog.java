@@ -20,8 +20,9 @@ final class RebuiltLog {
   private RebuiltLog() {}
 
   /**
-   * Verifies the saved segments, and rewrites them into a new directory. Each saved segment is
-   * deleted once it is rewritten, so the extra space is that of one segment.
+   * Verifies the backed-up segments and rewrites them into a new directory. Each input segment is
+   * deleted as soon as it has been rewritten, so only one segment's worth of extra disk space is
+   * needed.
    */
   static RebuiltLog build(Path saved, long endOffset, Path target) throws IOException {
     List<Path> segments = Disk.list(saved);
@@ -88,7 +89,10 @@ final class RebuiltLog {
     return firstSegmentTimestamp < 0 ? 0 : nowMillis - firstSegmentTimestamp;
   }
 
-  /** Returns the size that remains if retention deletes the oldest segment with records. */
+  /**
+   * Returns the number of bytes that would remain if retention deleted the oldest non-empty
+   * segment.
+   */
   long bytesAfterFirstSegment() {
     return bytes - firstSegmentBytes;
   }

@@ -36,7 +36,10 @@ final class ReplicaAssignment {
     }
   }
 
-  /** Returns the broker ids: the first broker of each rack, then the second of each, and so on. */
+  /**
+   * Returns the broker ids interleaved by rack: the first broker of each rack, then the second
+   * broker of each rack, and so on.
+   */
   static List<Integer> alternateRacks(Collection<Node> brokers) {
     List<Node> sorted = new ArrayList<>(brokers);
     sorted.sort(
@@ -71,7 +74,7 @@ final class ReplicaAssignment {
     }
   }
 
-  /** Starts the reassignment. Repeating it is harmless. */
+  /** Starts the partition reassignment. This method is idempotent. */
   void start() throws ExecutionException, InterruptedException {
     Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
     replicas.forEach(

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Logs the progress of a backup or restore, and writes the outcome to a file on the broker's volume
- * for the {@code status} goal to read. The file is needed because finished pods are deleted soon;
- * they would otherwise block the deletion of the broker's PVC.
+ * Logs the progress of a backup or restore, and writes its status to a file on the broker's volume,
+ * where the {@code status} goal reads it. The pod's log is not enough, because finished pods are
+ * deleted quickly so that they do not block the deletion of the broker's PVC.
  */
 final class Report {
   private final Path file;
@@ -21,7 +21,7 @@ final class Report {
   private final PropertyTree fields;
   private String lastMessage = "";
 
-  /** Opens a report, which keeps the restore points of the previous run. */
+  /** Opens the report file. The restore points that the previous run wrote to it are preserved. */
   Report(Path file, String restoreId, PrintStream out) throws IOException {
     this.file = file;
     this.out = out;
@@ -34,7 +34,7 @@ final class Report {
     out.println(message.strip());
   }
 
-  /** Sets the restore points of the whole cluster, newest first. */
+  /** Sets the points in time to which the whole cluster can be restored, newest first. */
   void setRestorePoints(List<Instant> points) {
     fields.put(
         "restorePoints", points.stream().map(Instant::toString).collect(Collectors.joining(" ")));

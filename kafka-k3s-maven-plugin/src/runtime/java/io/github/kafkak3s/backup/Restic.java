@@ -24,8 +24,8 @@ final class Restic {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
   /**
-   * An effectively unlimited timeout for long-running restic commands, which are limited by the
-   * Job's deadline instead.
+   * An effectively unlimited timeout for long-running restic commands. The deadline of the
+   * Kubernetes Job limits these commands instead.
    */
   private static final Duration NO_TIMEOUT = Duration.ofDays(365);
 
@@ -56,7 +56,8 @@ final class Restic {
 
   /** Saves directories as one snapshot, and returns restic's summary. */
   String backup(String broker, List<Path> directories) throws IOException, InterruptedException {
-    // Creating a hard link changes the ctime, which would make restic read every file again.
+    // Ignore the ctime, because creating a hard link changes it, which would make restic read every
+    // file again.
     List<String> arguments = new ArrayList<>(
         List.of("backup", "--ignore-ctime", "--host", broker, "--tag", settings.clusterTag()));
     directories.forEach(directory -> arguments.add(directory.toString()));
@@ -74,9 +75,10 @@ final class Restic {
   }
 
   /**
-   * Downloads the segments of some partitions of one topic.
+   * Downloads the segments of the given partitions of one topic.
    *
-   * @param source the snapshot id, a colon, and the parent of the partitions in that snapshot
+   * @param source the location to download from, as {@code <snapshot id>:<path>}, where the path is
+   *     the parent of the partition directories
    */
   void restore(String source, Collection<Integer> partitions, Path target)
       throws IOException, InterruptedException {

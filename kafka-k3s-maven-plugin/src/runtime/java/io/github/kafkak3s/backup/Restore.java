@@ -33,7 +33,7 @@ final class Restore {
   private static final long POLL_MILLIS = 500;
   private static final int MAX_ATTEMPTS = 60;
 
-  /** Requests to Kafka that are safe to repeat. */
+  /** An operation that sends idempotent requests to Kafka, so it can be retried. */
   private interface Step {
     void run() throws ExecutionException, InterruptedException;
   }
@@ -153,8 +153,9 @@ final class Restore {
   }
 
   /**
-   * Fails unless an existing topic can be skipped. A topic is skipped only if all topics are being
-   * restored and it has the same id as in the backup, which means that it was never lost.
+   * Throws an exception unless the restore can safely skip a topic that already exists. This is the
+   * case only if all topics are being restored and the topic has the same id as in the backup,
+   * which means that it was never lost.
    */
   private void requireTopicWasNeverLost(TopicListing existing, RestoredTopic topic)
       throws BackupException {

@@ -22,7 +22,7 @@ final class RestorePlan {
     Manifest load(Snapshot snapshot) throws IOException, InterruptedException;
   }
 
-  /** A partition in a snapshot. */
+  /** The backup of one partition, and the snapshot that contains it. */
   static final class Source {
     final Snapshot snapshot;
     final Manifest.Partition partition;
@@ -37,7 +37,7 @@ final class RestorePlan {
   private final Map<String, Manifest> manifests = new HashMap<>();
   private final ManifestSource source;
 
-  /** Creates a plan from all snapshots of the repository, newest first. */
+  /** Creates a plan. The list must contain all snapshots in the repository, newest first. */
   RestorePlan(List<Snapshot> snapshots, String clusterTag, Instant before, ManifestSource source)
       throws BackupException {
     this.source = source;
@@ -86,7 +86,7 @@ final class RestorePlan {
     for (Snapshot snapshot : candidates) {
       Optional<Manifest.Topic> topic = loadManifest(snapshot).topic(name);
       if (topic.isEmpty() || !topic.get().id().equals(newest.id())) {
-        break; // The topic was created after this snapshot.
+        break; // This snapshot and all older ones predate the topic.
       }
       for (int number = 0; number < newest.partitionCount(); number++) {
         Optional<Manifest.Partition> partition = topic.get().partition(number);

@@ -100,7 +100,6 @@ final class RestoredTopic {
     return groups;
   }
 
-  /** Returns the descriptions of the snapshots that the partitions come from. */
   Set<String> snapshotDescriptions() {
     Set<String> snapshots = new TreeSet<>();
     sources.values().forEach(source -> snapshots.add(source.snapshot.toString()));

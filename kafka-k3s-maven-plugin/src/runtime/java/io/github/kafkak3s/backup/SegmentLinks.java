@@ -9,7 +9,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Hard-links the segments of a partition, so that retention and compaction cannot remove them. */
+/**
+ * Hard-links the segment files of a partition, so that their data stays available even if retention
+ * or compaction deletes the original files.
+ */
 final class SegmentLinks {
   private static final int MAX_ATTEMPTS = 100;
   private static final long RETRY_MILLIS = 50;

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a segment with its offset index and its time index. Kafka would rebuild missing indexes,
- * but the broker would apply no metadata, such as leader changes, until it has read every record.
+ * Writes a segment together with its offset index and time index. Kafka can rebuild missing
+ * indexes, but the broker would not apply metadata updates, such as leader changes, until it had
+ * read every record.
  */
 final class SegmentWriter implements Closeable {
   static final long NO_TIMESTAMP = -1;

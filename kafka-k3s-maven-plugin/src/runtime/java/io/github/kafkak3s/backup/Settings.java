@@ -29,7 +29,7 @@ final class Settings {
             .toMap());
   }
 
-  /** Returns a copy of the config of a Kafka client with superuser rights. */
+  /** Returns a copy of the Kafka client config, which authenticates as a super user. */
   Map<String, Object> client() {
     return new HashMap<>(client);
   }
@@ -42,7 +42,10 @@ final class Settings {
     return tree.getString("repository");
   }
 
-  /** Returns the tag of the snapshots to write or to restore. Clusters may share a repository. */
+  /**
+   * Returns the restic tag of the snapshots to write or restore. The tag identifies the cluster,
+   * because several clusters may share a repository.
+   */
   String clusterTag() {
     return tree.getString("cluster");
   }
@@ -60,7 +63,10 @@ final class Settings {
     return Duration.ofHours(tree.getLong("keepHours"));
   }
 
-  /** Returns whether a topic matches an excluded name, or an excluded prefix that ends in *. */
+  /**
+   * Returns whether a topic is excluded from backups, either by name or by a prefix pattern such as
+   * {@code tmp-*}.
+   */
   boolean isExcluded(String topic) {
     return tree.child("exclude").childNames().stream()
         .anyMatch(pattern -> pattern.endsWith("*")

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Records which transactions in one partition were committed, using two passes over the batches.
- * Transactions are numbered in the order of their first batch, so one bit per transaction is enough
- * for the second pass to look up the outcome.
+ * Determines which transactions in one partition were committed. The first pass over the batches
+ * records the result of each transaction, and the second pass looks it up. Transactions are
+ * numbered in the order of their first batch, so one bit per transaction is enough.
  */
 final class Transactions {
   private final BitSet committed = new BitSet();
@@ -15,9 +15,10 @@ final class Transactions {
   private int count;
 
   /**
-   * Tracks the next batch of the partition.
+   * Processes the next batch of the partition.
    *
-   * @return whether a {@code read_committed} consumer sees the batch; valid in the second pass
+   * @return whether a {@code read_committed} consumer would see the batch; only meaningful in the
+   *     second pass
    */
   boolean track(BatchReader batch) {
     if (batch.isControl()) {

@@ -25,8 +25,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A client that writes or reads the topics of the backup tests, and prints each record for
- * {@link RestoreAudit}. It is a single class file, so that a ConfigMap can carry it into a pod.
+ * A client that writes or reads the topics of the backup tests, and prints each record for {@link
+ * RestoreAudit}. It compiles to a single class file, so that it can be mounted into a pod from a
+ * ConfigMap.
  */
 public final class BackupWorkload {
   /** The topic that is written with compression and without transactions. */
@@ -111,7 +112,10 @@ public final class BackupWorkload {
     }
   }
 
-  /** Sends one record to each partition, and returns their descriptions once all are stored. */
+  /**
+   * Sends one record to each partition, waits for the acknowledgements, and returns a line that
+   * describes each record.
+   */
   private static List<String> send(
       Producer<String, String> producer,
       String topic,

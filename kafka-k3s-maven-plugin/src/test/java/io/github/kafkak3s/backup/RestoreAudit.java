@@ -30,7 +30,10 @@ public record RestoreAudit(
     long positions,
     long equalPositions) {
 
-  /** Audits some topics, given the writer's output before the backup and the reader's output. */
+  /**
+   * Audits the given topics by comparing the writer's output from before the backup with the
+   * reader's output from after the restore.
+   */
   public static RestoreAudit of(String written, String read, List<String> topics) {
     // Drop an incomplete last line, because the writer may have been in the middle of printing it.
     String complete = written.substring(0, written.lastIndexOf('\n') + 1);
@@ -55,7 +58,10 @@ public record RestoreAudit(
             .count());
   }
 
-  /** Returns the fields of the lines of one kind: topic, partition, offset, and the rest. */
+  /**
+   * Splits each output line that starts with {@code kind} into its fields. The first three fields
+   * are the topic, partition and offset.
+   */
   private static Set<List<String>> parseLines(String output, String kind, List<String> topics) {
     return output
         .lines()

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 
 /** Compiles the golden test cases in {@code bundles/<name>/kafka.yaml}. */
 public final class GoldenBundles {
-  /** The resource directory of the golden cases. */
   public static final String GROUP = "bundles";
 
   private GoldenBundles() {}
@@ -37,8 +36,9 @@ public final class GoldenBundles {
   }
 
   /**
-   * Returns the output directory after scaling the given pools from one to three. {@code %s} is the
-   * replica count.
+   * Compiles a cluster with one replica, then again with three, and returns the output directory.
+   *
+   * @param pools the YAML of the node pools, with {@code %s} in place of the replica count
    */
   public static Path compileScaledUpCluster(String pools) throws IOException {
     Path project = Jimfs.newFileSystem(Configuration.unix()).getPath("/grown");

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares compiled bundles with golden files byte for byte. The {@code smallest} case stores its
- * full output in deploy/. Other cases store a deploy.patch against that output or an earlier case,
- * with each ConfigMap entry treated as a file.
+ * full output in deploy/. Each other case stores a deploy.patch against the output of {@code
+ * smallest} or of an earlier case. The patches treat each ConfigMap entry as a separate file.
  */
 class GoldenBundlesTest {
   private static final String SMALLEST = "smallest";

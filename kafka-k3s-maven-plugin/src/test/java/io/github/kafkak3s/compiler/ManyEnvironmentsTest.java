@@ -39,7 +39,8 @@ class ManyEnvironmentsTest {
     Files.writeString(base.resolve("kafka.yaml"), text("replicas: 2"));
     assertEquals(
         true, KafkaCompiler.compile(base, base.resolve("kafka.yaml"), findings).isEmpty());
-    // An error in the base is reported once, not per environment.
+    // An error in the part that all environments share must be reported once, not once per
+    // environment.
     assertEquals(
         List.of("KK2106"), findings.sorted().stream().map(f -> f.rule().id()).toList());
   }

@@ -64,13 +64,15 @@ class ProvisionPatchTest {
     }
   }
 
-  /** Commits a bundle as an older plugin version generated it. */
+  /**
+   * Commits a bundle with a provisioning Job, as an older plugin version would have generated it.
+   */
   private void commitJob() throws IOException {
     String topics = "a: {partitions: 3}";
     String set = compile("Job", topics, TOLERATION).get("jp-statefulset.yaml");
     String older = set.replaceFirst("kafka-k3s/defaults: \"\\d+\"", "kafka-k3s/defaults: \"3\"");
     commit(Map.of("jp-statefulset.yaml", older));
-    // A patch that fails on the Deployment keeps the Job in the bundle.
+    // Use a patch that cannot be applied to the Deployment, so that the bundle keeps the Job.
     commit(compile("Deployment", topics, TOLERATION, "{op: remove, path: /spec/none}"));
     Map<String, String> kept = compile("Job", topics, TOLERATION);
     assertTrue(kept.get("jp-provision-job.yaml").contains("key: dedicated"), kept::toString);

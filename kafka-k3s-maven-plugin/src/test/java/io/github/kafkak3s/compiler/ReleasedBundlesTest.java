@@ -52,10 +52,13 @@ class ReleasedBundlesTest {
    */
   private static final String NOTES = "notes.txt";
 
-  /** The case that has the first version of the admission policy. */
+  /** The name of the test case that has the first version of the admission policy. */
   private static final String POLICY = "admission-policy";
 
-  /** The case whose patch sets a variable that the container's command also sets. */
+  /**
+   * The name of the test case in which a patch sets a variable that the container's command also
+   * sets.
+   */
   private static final String PATCHED = "patched-variable";
 
   private static final String END_TO_END = "end-to-end";
@@ -171,7 +174,8 @@ class ReleasedBundlesTest {
                   .filter(line -> line.contains(each.level().changesUpTo(reached)))
                   .count());
           assertEquals(statefulSets(moved), countWithDefaultsVersion(moved, reached));
-          // Pods that have not restarted yet still need the readiness script.
+          // The readiness script must be kept, because pods that have not restarted yet still run
+          // it.
           released.forEach((name, text) ->
               assertTrue(!text.contains(SCRIPT) || moved.get(name).contains(SCRIPT), name));
           CaseFiles.replace(copy.resolve("deploy"), moved);
@@ -443,7 +447,10 @@ class ReleasedBundlesTest {
     return copy(new Released(name, Defaults.Level.INITIAL), project);
   }
 
-  /** Writes a project as it was released, and returns the files in its deploy/ directory. */
+  /**
+   * Writes a project with the bundle that the released plugin generated, and returns the files in
+   * its deploy/ directory.
+   */
   private static SortedMap<String, String> copy(Released released, Path directory)
       throws IOException {
     CaseFiles.replace(directory, CaseFiles.readFiles(released.directory()));

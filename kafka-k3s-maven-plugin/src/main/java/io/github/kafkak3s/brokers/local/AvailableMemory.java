@@ -28,7 +28,7 @@ final class AvailableMemory {
    * Throws an exception if the cluster needs more memory than is available.
    *
    * @param needed the total memory required, in MiB
-   * @param sum a description of the processes that make up the total
+   * @param sum a breakdown of that total by process, for the error message
    * @param help a sentence that suggests a fix
    */
   void requireAvailable(long needed, String sum, String help) throws LocalException {
@@ -38,7 +38,6 @@ final class AvailableMemory {
     }
   }
 
-  /** Returns the available memory in MiB. */
   long availableMib() {
     long available = readNumber(proc.resolve("meminfo"), "MemAvailable:", UNLIMITED) / 1024;
     available = Math.min(available, freeInCgroup(groups));
@@ -70,7 +69,10 @@ final class AvailableMemory {
     return limit == UNLIMITED || used < 0 ? UNLIMITED : Math.max(0, limit - used + files) / MIB;
   }
 
-  /** Parses the number in the first line with the given prefix, or returns {@code otherwise}. */
+  /**
+   * Parses the number in the first line that has the given prefix. Returns the default value if no
+   * such line exists.
+   */
   private static long readNumber(Path file, String start, long otherwise) {
     return readLines(file).stream()
         .filter(line -> line.startsWith(start))

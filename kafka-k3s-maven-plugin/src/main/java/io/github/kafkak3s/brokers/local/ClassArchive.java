@@ -56,7 +56,8 @@ final class ClassArchive {
    * @param isToBeRecorded whether to create an archive if none exists
    */
   ClassArchive(KafkaJars jars, Path scratch, boolean isToBeRecorded) {
-    // The JVM only archives classes from jars, and exits if the class path contains a directory.
+    // Disable the archive if the class path contains a directory, because the JVM can only archive
+    // classes from jars and would exit.
     this.directory =
         jars.archives().filter(each -> jars.classPath().stream().allMatch(Files::isRegularFile));
     this.key = key(jars.classPath());
@@ -67,7 +68,8 @@ final class ClassArchive {
   }
 
   /**
-   * Hashes the JDK and jar attributes that the JVM validates, so mismatched archives are skipped.
+   * Returns a hash of the JDK version and of each jar's path, size and modification time. The hash
+   * is part of the archive's file name, so an archive that the JVM would reject is never selected.
    */
   private static String key(List<Path> classPath) {
     Checksum sum = new Checksum();
@@ -82,13 +84,16 @@ final class ClassArchive {
             .add(Long.toString(Files.getLastModifiedTime(each).toMillis()));
       }
     } catch (IOException e) {
-      // A missing jar is reported later, when it is used.
+      // Do not fail here, because a missing jar is reported later, when it is used.
       sum.add("missing");
     }
     return sum.hex().substring(0, KEY_LENGTH);
   }
 
-  /** Finds an archive with a valid checksum. The JVM crashes on a truncated or corrupt archive. */
+  /**
+   * Finds an archive whose checksum is valid. The check is needed because the JVM crashes on a
+   * truncated or corrupt archive.
+   */
   private Optional<Path> findValidArchive(Path place) {
     for (Path each : listFilesByLastUse(place, SUFFIX)) {
       String name = each.getFileName().toString();
@@ -144,7 +149,7 @@ final class ClassArchive {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // The file is in use by another process.
+      // Ignore the failure, because another process may still be using the file.
     }
   }
 

@@ -29,16 +29,22 @@ record ClusterBuilder(
     Network network,
     TestCredentials credentials,
     LocalChanges changes) {
-  /** The measured memory that a broker uses in addition to its heap, in MiB. */
+  /** The memory that a broker uses in addition to its heap, in MiB. The value was measured. */
   private static final int BROKER_OVERHEAD_MIB = 34;
 
   private static final int CONTROLLER_OVERHEAD_MIB = 2;
   private static final int CLIENT_MEMORY_MIB = 150;
 
-  /** Measured extra memory that a broker uses while writing the CDS archive, in MiB. */
+  /**
+   * The extra memory that a broker uses while it writes the class data sharing archive, in MiB. The
+   * value was measured.
+   */
   private static final int ARCHIVE_OVERHEAD_MIB = 180;
 
-  /** Disk space that a pod uses in its first minutes, in MiB. Kafka's index files are sparse. */
+  /**
+   * The disk space that a pod uses in its first minutes, in MiB. It is small because Kafka's index
+   * files are sparse.
+   */
   private static final int DISK_PER_POD_MIB = 8;
 
   /** The config properties for the partition counts of the offsets and transaction state topics. */
@@ -56,7 +62,8 @@ record ClusterBuilder(
       K8sObject object = node.workload().object();
       Optional<String> fault = Names.checkDnsSubdomain(object.name());
       if (fault.isPresent()) {
-        // The name becomes a directory name, so an invalid name could escape the run directory.
+        // Reject the pod name, because it is used as a directory name and could point outside the
+        // run directory.
         throw new LocalException(
             object.placeOf("metadata", "name") + ": the name of " + object.displayName() + " is "
                 + fault.get() + ", so Kubernetes creates no pod for it. Correct it.");
@@ -208,8 +215,8 @@ record ClusterBuilder(
   }
 
   /**
-   * Fails early on a full disk. Otherwise brokers would fail later and the bundle would look
-   * broken.
+   * Fails early if the disk is nearly full. Otherwise the brokers would fail later, and the bundle
+   * would appear to be at fault.
    */
   private void checkDisk(int pods) throws LocalException, IOException {
     long left = Files.getFileStore(directory).getUsableSpace() >> 20;

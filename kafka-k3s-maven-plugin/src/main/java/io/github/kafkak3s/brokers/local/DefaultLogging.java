@@ -22,7 +22,6 @@ record DefaultLogging(Path file, boolean log4j2) {
     return new DefaultLogging(file, release.has(Threshold.LOG4J2));
   }
 
-  /** Returns the JVM option that selects this configuration file. */
   String jvmOption() {
     return log4j2 ? "-Dlog4j2.configurationFile=" + file : "-Dlog4j.configuration=" + file.toUri();
   }

@@ -16,9 +16,10 @@ import java.util.concurrent.TimeUnit;
  * @param environment the environment variables for the command
  * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
  * @param guard the message to log if the pod's format script forbids formatting an empty disk
- * @param program the command line of the program that waits until formatting an empty disk is safe;
- *     empty if the format script does not use that program
- * @param reads the input files that determine how the command treats a formatted disk
+ * @param program the command line of the empty-disk check, which waits until formatting an empty
+ *     disk is safe; empty if the format script does not run that check
+ * @param reads the files that the command reads; if one of them changes, the command may treat an
+ *     already formatted disk differently
  */
 record FormatStep(
     List<String> command,
@@ -41,10 +42,10 @@ record FormatStep(
   }
 
   /**
-   * Runs the format step. Returns the error output if formatting failed or was refused.
+   * Runs the format step, and returns its error output if formatting failed or was refused.
    *
-   * @param isForming whether the pod has never been formatted, in which case no cluster exists yet
-   *     that an empty disk could harm
+   * @param isForming whether this is the pod's first format; the cluster does not exist yet in that
+   *     case, so formatting an empty disk is always safe
    * @param log the pod's log file, which receives the output
    */
   Optional<String> run(

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates the format step for each pod. Scripts from the bundle are never executed. Their analyzed
- * behaviour is reproduced with Kafka's storage tool and the plugin's empty-disk check, which
- * queries the other controllers.
+ * Creates the format step for each pod. Scripts from the bundle are never executed. Instead, they
+ * are analyzed, and their behaviour is reproduced with Kafka's storage tool and the plugin's
+ * empty-disk check, which queries the other controllers.
  */
 record FormatSteps(
     JavaCommand java, Path hosts, TestCredentials credentials, LocalSettings settings) {
@@ -58,11 +58,11 @@ record FormatSteps(
   }
 
   /**
-   * Returns the command line of the empty-disk check that generated bundles run, or an empty list.
+   * Returns the command line of the empty-disk check that generated bundles run before formatting.
+   * Returns an empty list if the pod does not use the check or it cannot run locally.
    */
   private List<String> emptyDiskCheckCommand(KafkaNode node, Path file) {
-    // The empty-disk check can only tell the controllers apart if each controller has its own
-    // address.
+    // The check needs a separate address for each controller in order to distinguish them.
     boolean canAsk = settings.hasOwnAddresses() && !settings.fold();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS

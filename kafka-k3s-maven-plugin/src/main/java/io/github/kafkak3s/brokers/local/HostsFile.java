@@ -34,7 +34,11 @@ final class HostsFile {
     this.domain = bundle.dns().domain();
   }
 
-  /** Returns the lines shared by all pods and clients; {@code address} maps a pod to its IP. */
+  /**
+   * Returns the hosts file lines that all pods and clients share.
+   *
+   * @param address returns the IP address of a Kafka node's pod
+   */
   List<String> sharedLines(List<KafkaNode> nodes, Function<KafkaNode, String> address) {
     Set<String> lines = new LinkedHashSet<>();
     for (Service service : bundle.services()) {
@@ -68,7 +72,10 @@ final class HostsFile {
             || bundle.dns().resolve(host, cluster.namespace()).isClusterInternal());
   }
 
-  /** Describes each Service port that differs from its target port and so is not simulated. */
+  /**
+   * Returns a message for each Service port that differs from its target port. A hosts file cannot
+   * simulate such a port mapping.
+   */
   List<String> unsimulatedPorts() {
     List<String> sentences = new ArrayList<>();
     for (Service service : bundle.services()) {

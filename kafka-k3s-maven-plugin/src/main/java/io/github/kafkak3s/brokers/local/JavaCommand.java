@@ -35,8 +35,8 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
     Path file = directory.resolve("classpath");
-    // Backslash is an escape character inside quotes (see "Command-Line Argument Files" in the java
-    // man page).
+    // Escape backslashes, because they are escape characters inside quotes (see "Command-Line
+    // Argument Files" in the java man page).
     Files.writeString(file, "-cp\n\"" + path.replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n");
     Path scratch = Files.createDirectories(directory.resolve("tmp"));
     return new JavaCommand(

@@ -8,14 +8,16 @@ import java.util.List;
 
 /** Checks that the current JDK can run a Kafka release. */
 final class JavaSupport {
-  /** The first Java version that does not support {@code Subject.getSubject} (JEP 411 and 486). */
+  /**
+   * The first Java version that does not support {@code Subject.getSubject} (JEP 411 and JEP 486).
+   */
   private static final int WITHOUT_SUBJECT = 23;
 
   private JavaSupport() {}
 
   /**
-   * Checks compatibility before startup, because affected brokers start normally but cannot
-   * authenticate any client.
+   * Checks that a Java version can run a Kafka release. The check runs before startup, because on
+   * an unsupported version the brokers start normally but cannot authenticate any client.
    *
    * @param java the major Java version
    * @throws LocalException if this Java version is unsupported; the message suggests a fix

@@ -16,7 +16,6 @@ import java.util.Optional;
  */
 public record KafkaJars(
     KafkaRelease release, List<Path> jars, Path children, Optional<Path> archives) {
-  /** Returns the class path of child processes. */
   public List<Path> classPath() {
     List<Path> all = new ArrayList<>(jars);
     all.add(children);

@@ -17,16 +17,10 @@ public final class LocalChanges {
   private final Map<List<String>, LocalChange> found = new LinkedHashMap<>();
   private final String directory;
 
-  /**
-   * Creates an empty collection.
-   *
-   * @param directory the run directory
-   */
   public LocalChanges(Path directory) {
     this.directory = directory.toAbsolutePath() + directory.getFileSystem().getSeparator();
   }
 
-  /** Records that a pod uses a different value locally than in the bundle. */
   public void add(String pod, String what, String from, String to, String why) {
     LocalChange entry = found.computeIfAbsent(
         List.of(what, why),

@@ -93,7 +93,8 @@ public final class LocalCluster implements AutoCloseable {
       LocalChanges changes = new LocalChanges(directory.path());
       ClusterBuilder builder = new ClusterBuilder(
           jars, settings, directory.path(), nodes, network, credentials, changes);
-      // Only a rehearsal stops pods gracefully, which is required to write the CDS archive.
+      // Create the class data sharing archive only in a rehearsal (the mode with separate
+      // addresses). Writing it requires a graceful shutdown, which only rehearsals perform.
       JavaCommand java = JavaCommand.of(jars, directory.path(), settings.hasOwnAddresses());
       List<String> notRun = ClusterBuilder.describeSkippedParts(bundle, cluster, nodes);
       LocalCluster local = new LocalCluster(directory, java, builder, notRun);
@@ -123,7 +124,10 @@ public final class LocalCluster implements AutoCloseable {
             .anyMatch(file -> !Files.exists(file));
   }
 
-  /** Sets an action to run in {@link #close}, unless this run no longer owns the directory. */
+  /**
+   * Sets an action for {@link #close} to run. The action is skipped if this run no longer owns the
+   * run directory.
+   */
   public synchronized void setCloseAction(Runnable last) {
     this.closeAction = last;
   }
@@ -237,7 +241,10 @@ public final class LocalCluster implements AutoCloseable {
     return users;
   }
 
-  /** Returns clients that the brokers must reject. */
+  /**
+   * Returns the test clients that the brokers are expected to reject, such as a client with a wrong
+   * password.
+   */
   public List<RefusedClient> refusedClients() throws LocalException {
     List<RefusedClient> refused = new ArrayList<>();
     for (Map.Entry<String, String> each : bootstrapServers().entrySet()) {
@@ -270,7 +277,10 @@ public final class LocalCluster implements AutoCloseable {
         .name();
   }
 
-  /** Returns whether the cluster is closed or closing. Pods are then stopped and not restarted. */
+  /**
+   * Returns whether the cluster is closed or closing. From then on, pods are stopped and never
+   * restarted.
+   */
   public boolean isClosed() {
     return children.isClosed();
   }

@@ -7,12 +7,10 @@ package io.github.kafkak3s.brokers.local;
 public final class LocalException extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** Creates an exception with the given message. */
   public LocalException(String message) {
     super(message);
   }
 
-  /** Creates an exception with the given message and cause. */
   public LocalException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -44,7 +44,7 @@ public final class LocalPod implements PodHandle {
   /** The result of {@link #readFormatInputs} after the last successful format step. */
   private List<String> formatted = List.of();
 
-  /** The log offset at which the output of the most recent process begins. */
+  /** The byte position in the log file at which the output of the most recent process begins. */
   private volatile long outputOffset;
 
   LocalPod(PodPlan plan, ChildProcesses children, ClassArchive archive) {
@@ -84,7 +84,10 @@ public final class LocalPod implements PodHandle {
     return refusal;
   }
 
-  /** Returns the command line. The first broker also gets the option to write the CDS archive. */
+  /**
+   * Returns Kafka's command line. For the first broker to start, it includes the JVM option that
+   * writes the class data sharing archive.
+   */
   private List<String> command() {
     List<String> recording = plan.isBroker() ? archive.jvmOptionsForRecording() : List.of();
     isRecording = !recording.isEmpty();
@@ -93,7 +96,10 @@ public final class LocalPod implements PodHandle {
     return command;
   }
 
-  /** Saves the CDS archive only after SIGTERM, since a killed process may leave it incomplete. */
+  /**
+   * Saves the class data sharing archive if the process exited on SIGTERM. A process that was
+   * killed may have left an incomplete archive.
+   */
   private void saveClassArchive() {
     if (isRecording && exitCode().filter(code -> code == TERMINATED).isPresent()) {
       archive.saveRecordedArchive();
@@ -228,7 +234,7 @@ public final class LocalPod implements PodHandle {
   /**
    * Applies an operation to each disk of the stopped pod.
    *
-   * @param participle names the operation in an error message, such as "detached"
+   * @param participle the verb for the error message "A disk cannot be …", such as "detached"
    */
   private void changeDisks(String participle, DiskChange change) throws LocalException {
     if (isRunning()) {

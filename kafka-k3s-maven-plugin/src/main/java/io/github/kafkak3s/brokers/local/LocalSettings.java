@@ -50,7 +50,7 @@ public record LocalSettings(
     return hasOwnAddresses() ? "kafka-k3s.rehearse.heap" : "kafka-k3s.local.heap";
   }
 
-  /** Returns a help sentence for when the pods do not fit in memory. */
+  /** Returns the advice to show when the pods need more memory than is available. */
   String memoryHelp() {
     return "Close other programs, "
         + (!hasOwnAddresses() && !fold ? "run a single node (kafka-k3s.local.nodes=1), " : "")
@@ -59,8 +59,8 @@ public record LocalSettings(
   }
 
   /**
-   * Returns whether each pod has its own address. Rehearsals use this mode; users' tests cannot,
-   * because they do not resolve pod names.
+   * Returns whether each pod has its own loopback address. Rehearsals use this mode. Users' own
+   * tests cannot, because their JVM cannot resolve the pods' host names.
    */
   boolean hasOwnAddresses() {
     return addressing == Addressing.OWN_ADDRESSES;

@@ -26,7 +26,7 @@ public final class LogText {
   private LogText() {}
 
   /**
-   * Returns the tail of a log, or an empty string if the log is missing or unreadable.
+   * Returns the end of a log file, or an empty string if the file is missing or unreadable.
    *
    * @param most the maximum length in bytes
    */

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 final class Loopback implements AutoCloseable {
   /**
-   * The port that marks a block as reserved. It avoids common Kafka ports such as 29092, which
-   * bundles and containers use, and is below the ephemeral port range.
+   * The port on which a run listens to reserve its address block. It differs from common Kafka
+   * ports such as 29092, which bundles and containers use, and is below the ephemeral port range.
    */
   private static final int CLAIM_PORT = 20_479;
 
@@ -83,7 +83,6 @@ final class Loopback implements AutoCloseable {
     return "127." + (block + 256 >> 8) + "." + (block & 255) + ".";
   }
 
-  /** Opens a listening socket, or returns empty if the bind fails. */
   static Optional<ServerSocket> tryBind(String address, int port) {
     try {
       return Optional.of(new ServerSocket(port, 1, InetAddress.getByName(address)));
@@ -113,8 +112,9 @@ final class Loopback implements AutoCloseable {
   }
 
   /**
-   * Returns the address that {@code localhost} resolves to in the n-th pod. Other pods do not know
-   * this address. If no full block is available, the pod's own address is used.
+   * Returns the address that {@code localhost} resolves to in the n-th pod. No other pod resolves a
+   * name to this address. If the run has no address block of its own, as on macOS, returns the
+   * pod's regular address.
    */
   String localhostAddress(int number) {
     return prefix + (FIRST_POD + number + (isBlock ? MAX_PODS : 0));

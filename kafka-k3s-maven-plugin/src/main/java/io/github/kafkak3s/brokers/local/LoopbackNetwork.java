@@ -32,7 +32,6 @@ final class LoopbackNetwork implements Network {
 
   private final Set<String> unreachableListeners = new LinkedHashSet<>();
 
-  /** Reserves a loopback address for each Kafka node. */
   LoopbackNetwork(List<KafkaNode> nodes, HostsFile names) throws LocalException {
     this.loopback = Loopback.claim(nodes.size());
     this.names = names;
@@ -57,10 +56,12 @@ final class LoopbackNetwork implements Network {
   }
 
   /**
-   * Returns the pod's private hosts entries. In a real pod, {@code localhost} reaches every
-   * listener. Locally, a listener binds either to the pod's address or, if the bundle binds it to
-   * {@code localhost}, to a private address. Both are listed because Java binds to the first
-   * address of a name, while Kafka clients try each address in turn.
+   * Returns the hosts file lines that apply only to the given pod.
+   *
+   * <p>In a real pod, {@code localhost} reaches every listener. Locally, a listener binds to the
+   * pod's address, or to a private address if the bundle binds it to {@code localhost}. The name
+   * {@code localhost} therefore resolves to both addresses, the private address first. Java binds
+   * to the first address of a name, while Kafka clients try each address in turn.
    */
   @Override
   public List<String> hostsFileLines(KafkaNode node) {
@@ -153,10 +154,12 @@ final class LoopbackNetwork implements Network {
   }
 
   /**
-   * Returns the bootstrap address for a listener, or empty if it is only reachable externally. An
-   * unresolvable cluster-internal name, or {@code localhost} on the inter-broker listener, is an
-   * error in the bundle. In those cases clients bootstrap from the pod's address, so that they hit
-   * the error.
+   * Returns the bootstrap address for a listener, or empty if the listener is only reachable
+   * externally.
+   *
+   * <p>A bundle may wrongly advertise an unresolvable cluster-internal name, or {@code localhost}
+   * on the inter-broker listener. In those cases, this method returns the pod's own address, so
+   * that clients can bootstrap and then run into the same error as in the real cluster.
    */
   @Override
   public Optional<String> endpoint(ServerFile pod, ListenerAddress listener) throws LocalException {

@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** Defines how local pods reach each other and how clients reach them. */
 interface Network extends AutoCloseable {
-  /** Returns the address that a pod binds to. */
   String address(KafkaNode node);
 
   /** Returns the hosts file lines shared by all pods and clients. */
@@ -28,7 +27,7 @@ interface Network extends AutoCloseable {
   /** Describes each listener that is unreachable locally. */
   List<String> unreachableListeners();
 
-  /** Releases the addresses or ports. */
+  /** Releases the reserved addresses or ports. */
   @Override
   void close();
 }

@@ -31,7 +31,6 @@ final class NewQuorum {
     }
   }
 
-  /** Removes the dynamic quorum settings. */
   static void removeDynamicQuorumSettings(ServerFile pod, String why) throws LocalException {
     if (pod.bundleValue("controller.quorum.bootstrap.servers").isPresent()) {
       pod.replace("controller.quorum.bootstrap.servers", "", why);

@@ -79,7 +79,8 @@ final class PodBuilder {
   }
 
   /**
-   * Returns the pod's server properties, which can be modified until {@link #build} writes them.
+   * Returns the pod's server properties. Callers may modify them until {@link #build} writes them
+   * to a file.
    */
   ServerFile server() {
     return server;
@@ -202,7 +203,10 @@ final class PodBuilder {
     return List.copyOf(disks);
   }
 
-  /** Rewrites the paths of mounted files in the remaining config properties to local paths. */
+  /**
+   * Replaces the paths of mounted files with local paths, in every config property that has not
+   * already been overridden.
+   */
   private void relocateOptions() throws LocalException {
     for (NodeOption fact : node.effective().all()) {
       if (!fact.name().equals("log.dir") && !server.isReplaced(fact.name())) {
@@ -242,8 +246,9 @@ final class PodBuilder {
   }
 
   /**
-   * Returns the readiness status file if the bundle's probe waits for in-sync replicas. Commands
-   * from the bundle are never executed, so any other probe is emulated by a TCP check.
+   * Returns the file to which the readiness agent writes its status, if the bundle's probe waits
+   * for in-sync replicas. Commands from the bundle are never executed, so any other probe is
+   * emulated by a TCP check.
    */
   private Optional<Path> readinessFile() {
     return InSyncProbe.isUsedBy(node)

@@ -17,7 +17,6 @@ public interface PodHandle {
     READY
   }
 
-  /** Returns the Kafka node that this pod runs. */
   KafkaNode node();
 
   /** Returns the pod name, such as {@code kafka-0}. */
@@ -25,7 +24,7 @@ public interface PodHandle {
     return node().podName();
   }
 
-  /** Returns the Kafka node ID. */
+  /** Returns the Kafka {@code node.id}. */
   default int id() {
     return node().nodeId().orElseThrow();
   }
@@ -44,7 +43,6 @@ public interface PodHandle {
    */
   Optional<String> start() throws LocalException, InterruptedException;
 
-  /** Returns the pod's current state. */
   State state();
 
   /** Returns the exit code of the last process; empty if it is still running or never started. */
@@ -60,8 +58,8 @@ public interface PodHandle {
   void loseDisks() throws LocalException;
 
   /**
-   * Allows the next start to format empty disks despite the bundle's guard, like {@code reformat}
-   * in kafka.yaml.
+   * Allows the next start to format empty disks even if the bundle's format script would refuse.
+   * This simulates listing the pod under {@code reformat} in kafka.yaml.
    */
   void allowFormat();
 
@@ -71,7 +69,7 @@ public interface PodHandle {
   /** Reattaches the detached disks, replacing the current disks. The pod must be down. */
   void attachDisks() throws LocalException;
 
-  /** Returns the pod's log file, which covers all restarts. */
+  /** Returns the pod's log file, which accumulates the output of all restarts. */
   Path log();
 
   /**

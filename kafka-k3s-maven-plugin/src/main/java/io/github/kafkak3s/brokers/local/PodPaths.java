@@ -40,7 +40,6 @@ final class PodPaths {
         paths.isEmpty() ? "(?!)" : "(?<![\\w./-])(?:" + paths + ")(?![\\w.-])(?:/[\\w./@-]*)?");
   }
 
-  /** Returns the local path for a container path. */
   Path toLocalPath(String path) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {

@@ -35,7 +35,6 @@ record PodPlan(
     int probedPort,
     Optional<Path> readiness,
     int heap) {
-  /** Returns the pod's log file. */
   Path log() {
     return directory.resolve("kafka.log");
   }

@@ -82,7 +82,7 @@ public final class PodSupervisor {
     poll();
   }
 
-  /** Kills pods (SIGKILL). */
+  /** Kills the given pods with SIGKILL. */
   public void kill(List<PodHandle> killed) {
     for (PodHandle pod : killed) {
       pods.get(pod).isWanted = false;

@@ -24,7 +24,8 @@ final class PodVariables {
       Set.of("status.podIP", "status.podIPs", "status.hostIP", "status.hostIPs");
 
   /**
-   * Matches variables that would affect how processes run on the host, and so are not passed on.
+   * Matches the names of variables that are not passed to local processes, because they would
+   * change how those processes run on the host.
    */
   private static final Pattern HOST_VARIABLES =
       Pattern.compile("PATH|CLASSPATH|(LD|DYLD|JAVA|JDK|_JAVA)_.*");
@@ -51,7 +52,6 @@ final class PodVariables {
     }
   }
 
-  /** Returns the value of a variable, if it is known. */
   Optional<String> get(String name) {
     return Optional.ofNullable(values.get(name));
   }
@@ -67,8 +67,8 @@ final class PodVariables {
   }
 
   /**
-   * Substitutes the pod's address for listener hosts that are only known at runtime, such as a
-   * Kubernetes node name computed by a script.
+   * Replaces each listener host that is only known at runtime with the pod's address. An example is
+   * a Kubernetes node name that a script computes.
    */
   String withAddress(String listeners) {
     return listeners.replace("://" + ShellText.PLACEHOLDER + ":", "://" + address + ":");

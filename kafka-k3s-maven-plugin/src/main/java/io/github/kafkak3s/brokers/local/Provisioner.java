@@ -47,7 +47,8 @@ public final class Provisioner {
   }
 
   /**
-   * Starts the provisioner if the bundle has a declared state. The brokers may still be starting.
+   * Starts the provisioner, or returns empty if the bundle has no provisioner state file. The
+   * brokers do not have to be ready yet.
    */
   public static Optional<Provisioner> start(ManifestModel bundle, LocalCluster cluster)
       throws LocalException {
@@ -79,7 +80,6 @@ public final class Provisioner {
         cluster.startChild(PROGRAM, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
-  /** Returns the first capture group of each match. */
   private static List<String> firstGroups(Pattern line, String state) {
     return line.matcher(state).results().map(found -> found.group(1)).toList();
   }

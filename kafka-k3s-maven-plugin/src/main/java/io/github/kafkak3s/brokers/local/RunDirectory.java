@@ -23,12 +23,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The working directory of a local cluster, protected by a marker file. The marker records the
- * owner's PID and start time, and the owner holds a lock on it until it exits. A directory without
- * a marker is never emptied.
+ * The working directory of a local cluster, protected by a marker file. The marker records the PID
+ * and start time of the owning process, which holds a lock on the marker until it exits. A
+ * directory without a marker is never emptied.
  */
 public final class RunDirectory implements AutoCloseable {
-  /** The name of the marker file. */
   static final String MARK = PluginFiles.RUN_MARK;
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
@@ -36,7 +35,8 @@ public final class RunDirectory implements AutoCloseable {
   private static final String USE_EMPTY_DIRECTORY_HELP =
       "Name an empty directory; mvn clean removes what a build has left.";
   private static final int MAX_BYTES = 1 << 20;
-  // Lock a byte far past the text, so the owner stays readable on systems with mandatory locks.
+  // The position of the byte to lock. It is far beyond the end of the marker file, so that other
+  // processes can still read the file on systems with mandatory locks.
   private static final long LOCKED = Long.MAX_VALUE - 1;
 
   private final Path path;
@@ -49,8 +49,8 @@ public final class RunDirectory implements AutoCloseable {
   private final Object key;
   private boolean isClosed;
   /**
-   * Whether this run has lost ownership of the directory. The flag is never reset, because another
-   * file may reuse the marker's file key after the marker is closed.
+   * Whether this run has lost ownership of the directory. The flag is never reset, because a new
+   * file can get the same file key (inode) as the marker once the marker is closed.
    */
   private volatile boolean isLost;
 

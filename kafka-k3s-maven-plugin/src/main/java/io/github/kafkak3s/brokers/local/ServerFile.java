@@ -28,7 +28,10 @@ final class ServerFile {
   private final LocalChanges replacements;
   private final Map<String, Line> replaced = new LinkedHashMap<>();
 
-  /** A local override and the reason for it. Overrides with an empty reason are not reported. */
+  /**
+   * A config value that overrides the bundle's value locally, and the reason for the override.
+   * Overrides with an empty reason are not reported.
+   */
   private record Line(String value, String why) {}
 
   ServerFile(KafkaNode node, PodVariables variables, LocalChanges replacements) {
@@ -45,19 +48,22 @@ final class ServerFile {
     return node.nodeId().orElseThrow();
   }
 
-  /** Returns a property's value in the bundle, ignoring Kafka's default. */
+  /**
+   * Returns the value that the bundle sets for a property. Does not fall back to Kafka's default.
+   */
   Optional<String> bundleValue(String option) throws LocalException {
     Optional<NodeOption> fact = node.effective().withImageDefaults(option);
     return fact.isEmpty() ? Optional.empty() : Optional.of(text(fact.get()));
   }
 
-  /** Returns a property's value with local overrides applied, ignoring Kafka's default. */
+  /**
+   * Returns a property's value with local overrides applied. Does not fall back to Kafka's default.
+   */
   Optional<String> currentValue(String option) throws LocalException {
     Line line = replaced.get(option);
     return line == null ? bundleValue(option) : Optional.of(line.value());
   }
 
-  /** Returns whether a property is overridden locally. */
   boolean isReplaced(String option) {
     return replaced.containsKey(option);
   }
@@ -95,7 +101,6 @@ final class ServerFile {
     return listContains("process.roles", "controller") || node.isController();
   }
 
-  /** Returns whether a listener is a controller listener. */
   boolean isControllerListener(ListenerAddress listener) throws LocalException {
     return listContains("controller.listener.names", listener.name())
         || node.listeners().stream()
@@ -160,7 +165,6 @@ final class ServerFile {
     }
   }
 
-  /** Returns a value for display in a report, with secrets masked. */
   private String maskIfSecret(String option, String value) {
     boolean isSecret = node.effective()
         .withImageDefaults(option)

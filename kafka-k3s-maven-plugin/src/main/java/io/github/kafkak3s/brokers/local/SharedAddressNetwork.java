@@ -44,7 +44,10 @@ final class SharedAddressNetwork implements Network {
   private final Map<KafkaNode, Map<String, Integer>> ports = new LinkedHashMap<>();
   private int last;
 
-  /** Reserves the first free port block, starting the search at an offset based on the PID. */
+  /**
+   * Reserves a free block of ports. The search starts at a block chosen by process ID, so that
+   * concurrent runs rarely compete for the same block.
+   */
   SharedAddressNetwork(Optional<FixedPorts> fixed) throws LocalException {
     this.fixed = fixed;
     this.host = fixed.map(FixedPorts::host).orElse(LOCALHOST);

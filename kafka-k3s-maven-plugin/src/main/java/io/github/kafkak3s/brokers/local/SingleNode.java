@@ -63,7 +63,10 @@ final class SingleNode {
     }
   }
 
-  /** Requests client certificates on an SSL controller listener, as the real controllers do. */
+  /**
+   * Sets {@code ssl.client.auth=requested} on the controller listener if it uses SSL, to match the
+   * controllers of the real cluster.
+   */
   private static void requestClientCertificate(ServerFile pod, String quorum)
       throws LocalException {
     if (pod.listContains("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {

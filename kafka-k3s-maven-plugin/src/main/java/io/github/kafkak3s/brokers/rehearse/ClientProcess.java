@@ -27,12 +27,6 @@ final class ClientProcess implements RehearsalClients, AutoCloseable {
   private record PendingRequest(
       List<List<String>> rows, CompletableFuture<List<List<String>>> answer) {}
 
-  /**
-   * Attaches to a client process and starts reading its output.
-   *
-   * @param process the running client process
-   * @param log the client's log file, for error messages
-   */
   ClientProcess(Process process, Path log, ClientEvents events) {
     this.process = process;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * reachable.
  */
 final class ClusterStart implements StepActions {
-  /** Startup fails if it makes no progress for this long, in ms. */
+  /** The time after which startup fails if it has made no progress, in ms. */
   private static final long STALL_TIMEOUT = 60_000;
 
   /** How long registered brokers may refuse connections, in ms. */
@@ -27,7 +27,7 @@ final class ClusterStart implements StepActions {
 
   private static final long REQUEST_TIMEOUT = 3_000;
 
-  /** Startup is abandoned when a pod has failed this many times. */
+  /** The number of failures of a single pod after which startup is aborted. */
   private static final int MAX_FAILURES = 3;
 
   private final RehearsalContext context;
@@ -37,9 +37,11 @@ final class ClusterStart implements StepActions {
    * A snapshot of the cluster as seen by a client.
    *
    * @param leader the ID of the quorum leader, or -1 if the quorum has none
-   * @param voters the log position of each voter by ID; -1 if the voter has never fetched
-   * @param brokers the connection error for each unfenced broker by ID; empty if it is reachable
-   * @param refusal the error if no broker responded; otherwise empty
+   * @param voters the log end offset of each voter by ID, capped at 1; -1 if the voter has never
+   *     fetched
+   * @param brokers the connection error of each unfenced broker by ID; an empty string if the
+   *     broker is reachable
+   * @param refusal the error message if a request failed; otherwise an empty string
    */
   record ClusterSnapshot(
       int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String refusal) {
@@ -79,7 +81,10 @@ final class ClusterStart implements StepActions {
     return new Result(true, pods + " formed a cluster in " + time + ", led by " + leader, details);
   }
 
-  /** Starts all workloads in parallel. With OrderedReady, each pod waits for its predecessor. */
+  /**
+   * Starts all workloads in parallel. In a StatefulSet with the {@code OrderedReady} policy, each
+   * pod starts only after its predecessor is ready.
+   */
   private void start() throws RehearsalTimeoutException, LocalException, InterruptedException {
     List<PodHandle> atOnce = new ArrayList<>();
     List<List<PodHandle>> inOrder = new ArrayList<>();

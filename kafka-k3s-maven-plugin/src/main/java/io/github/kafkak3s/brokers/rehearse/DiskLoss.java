@@ -11,15 +11,15 @@ import java.util.Optional;
 
 /**
  * The rehearsal step that destroys one more disk than the cluster tolerates and counts the lost
- * records. All records are read before and after each scenario.
+ * records. It has two scenarios, and reads all records before and after each of them.
  *
- * <p>The first scenario runs only if the smallest failure that loses data is the loss of all
- * replicas of a partition. The brokers with those replicas lose their disks together.
+ * <p>In the first scenario, the brokers that hold all replicas of one partition lose their disks
+ * together. It runs only if this is the smallest failure that loses data.
  *
- * <p>In the second scenario, all quorum voters stop, and a majority of them restarts first with
- * empty volumes. If these voters are reformatted, they elect a leader with an empty log and the
+ * <p>In the second scenario, all quorum voters stop, and a majority of them restart first, with
+ * empty volumes. If these voters format the volumes, they elect a leader with an empty log, and the
  * other nodes discard their data. A format step that refuses to format empty disks prevents this,
- * and the cluster recovers when the volumes are reattached.
+ * and the cluster recovers when the original volumes are reattached.
  */
 final class DiskLoss implements StepActions {
   /** How long the voters with empty disks run before the other pods start, in ms. */
@@ -51,8 +51,8 @@ final class DiskLoss implements StepActions {
   }
 
   /**
-   * Returns the brokers that hold all replicas of one partition, if losing their disks is a
-   * smallest failure that loses data. Otherwise returns an empty list.
+   * Returns the brokers that hold all replicas of one partition. Returns an empty list if losing a
+   * smaller set of disks, or the quorum's disks, would already lose data.
    */
   private List<String> smallestReplicaSet() {
     Optional<Integer> size =
@@ -156,8 +156,9 @@ final class DiskLoss implements StepActions {
   }
 
   /**
-   * Predicts whether all records survive. If the pods refused to format their empty disks, the
-   * original disks are reattached, so data could only be lost if the empty voters formed a quorum.
+   * Predicts whether all records survive. If the pods refused to format their empty disks, their
+   * original disks are reattached. In that case, data loss is only predicted if the model expects
+   * the voters with empty disks to form a quorum.
    */
   private Optional<Boolean> predictRecordsSurvive(List<String> empty, boolean isRefused) {
     Optional<MinimalFailure> smallest = model.smallestLoss();

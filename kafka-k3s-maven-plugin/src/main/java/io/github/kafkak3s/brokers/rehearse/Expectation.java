@@ -18,10 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Uses the availability model to predict whether each promise (writes, reads, control or
- * durability) holds during a failure. The model covers every replica placement, so a failure of
- * fewer pods than the model's minimal failure never breaks a promise. For larger failures, the
- * prediction uses the actual replica placement.
+ * Uses the availability model to predict whether each promise holds during a failure. A promise is
+ * a capability of the cluster: writes, reads, control (topic creation) or durability.
+ *
+ * <p>The model computes the smallest failure that breaks a promise under any replica placement, so
+ * a smaller failure never breaks the promise. For larger failures, the prediction uses the actual
+ * replica placement.
  */
 final class Expectation {
   private final Optional<Proof> proof;
@@ -59,8 +61,9 @@ final class Expectation {
   }
 
   /**
-   * Returns the pods to kill to test a guarantee: the model's minimal failure, limited to the
-   * number of failures that the guarantee tolerates. Empty if the model has no result.
+   * Returns the pods to kill in order to test a guarantee. They are taken from the smallest failure
+   * that breaks the guarantee's promise, but cover only as many Kubernetes nodes or zones as the
+   * guarantee tolerates. Returns an empty list if the model has no result.
    */
   List<String> podsToKill(Guarantee guarantee) {
     return smallestFailure(guarantee).stream()
@@ -80,7 +83,10 @@ final class Expectation {
         .map(found -> found.size() > 0);
   }
 
-  /** Returns whether only simultaneous updates of several workloads break a promise. */
+  /**
+   * Returns whether a rolling update breaks a promise only because several workloads are updated at
+   * the same time.
+   */
   boolean isBrokenByConcurrentUpdates(Promise promise) {
     List<String> planned = smallestFailure(promise, Failure.ROLL)
         .filter(found -> found.size() == 0)
@@ -113,8 +119,9 @@ final class Expectation {
     return switch (promise) {
       case CONTROL -> Optional.of(hasQuorum);
       case WRITES -> {
-        // Without a quorum the in-sync replicas cannot shrink: existing producers continue until an
-        // in-sync replica fails. New producers need the quorum.
+        // Without a quorum, the ISR cannot shrink. Existing producers then keep working unless an
+        // in-sync replica is down, while new producers fail. So make no prediction if the quorum is
+        // lost but all in-sync replicas are running.
         boolean isAwaited =
             before.values().stream().anyMatch(each -> !disjoint(each.inSync(), away));
         yield !hasQuorum && !isAwaited
@@ -146,9 +153,9 @@ final class Expectation {
     if (replicas.values().stream().anyMatch(each -> lost.containsAll(each.all()))) {
       return Optional.of(false);
     }
-    // If a majority of voters loses its disks, predict data loss only if the model's minimal
-    // failure is the loss of the quorum. Otherwise the model does not show whether the empty disks
-    // get formatted.
+    // If a majority of voters lose their disks, predict data loss only if the smallest failure in
+    // the model is the loss of the quorum. Otherwise make no prediction, because the model does not
+    // show whether the empty disks get formatted.
     boolean isQuorumLost = lost.stream().filter(voters::contains).count() > voters.size() / 2;
     return isQuorumLost
         ? smallest.filter(each -> each.cause().isQuorum()).map(each -> false)
@@ -172,12 +179,15 @@ final class Expectation {
     return voters;
   }
 
-  /** Returns the first voters, in order, that together form a majority. */
+  /** Returns the smallest majority of voters, taken from the start of the voter list. */
   List<String> majorityOfVoters() {
     return voters.stream().limit(voters.size() / 2 + 1).toList();
   }
 
-  /** Returns whether the given pods include too few voters to elect a leader on their own. */
+  /**
+   * Returns whether the given pods include so few voters that the remaining voters still form a
+   * majority.
+   */
   boolean isMinority(Collection<String> pods) {
     return pods.stream().filter(voters::contains).count()
         <= voters.size() - majorityOfVoters().size();

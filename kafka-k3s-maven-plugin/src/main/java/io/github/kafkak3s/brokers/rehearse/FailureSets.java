@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Chooses the sets of pods that a rehearsal kills together. For each promise (writes, reads or
- * control), it picks a largest set that the cluster tolerates and a smallest set that breaks the
- * promise. It also adds the pods affected by the failures in each declared guarantee, and the pods
- * that lose their disks together.
+ * Chooses the sets of pods that a rehearsal kills together. For writes, reads and topic creation,
+ * it picks the largest set that the cluster tolerates and the smallest set that stops the
+ * operation. It also adds a set for each declared guarantee, and the sets of pods that lose their
+ * disks together.
  */
 final class FailureSets {
   private final RehearsalContext context;
@@ -48,8 +48,8 @@ final class FailureSets {
     guarantees.stream()
         .filter(each -> each.promise() != Promise.DURABILITY)
         .forEach(each -> found.addIfNotEmpty(model.podsToKill(each)));
-    // Skip a set of pods that should lose their disks if another set already kills all of those
-    // pods.
+    // Add each set of pods that must lose their disks, unless an existing set already contains all
+    // of those pods.
     disks.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
         .forEach(found::addIfNotEmpty);
@@ -92,8 +92,8 @@ final class FailureSets {
   }
 
   /**
-   * Returns pods that break the quorum. For writes, a broker is added, because existing producers
-   * continue without a quorum until a broker fails.
+   * Returns pods whose failure breaks the quorum. To break writes, the result also includes a
+   * broker, because existing producers keep working without a quorum until a broker fails.
    */
   private List<String> podsThatBreakQuorum(Promise promise, MinimalFailure smallest) {
     List<String> pods = new ArrayList<>(smallest.pods());
@@ -105,8 +105,8 @@ final class FailureSets {
   }
 
   /**
-   * Returns enough replicas of one partition to break the promise. The partition is the first whose
-   * replication settings match the given cause.
+   * Returns the pods that hold enough replicas of one partition to break the promise. It uses the
+   * first partition whose replication settings match the given cause.
    */
   private Optional<List<String>> replicasThatBreakPromise(Promise promise, Cause cause) {
     int lost = promise == Promise.READS ? cause.replicas() : cause.replicas() - cause.minIsr() + 1;

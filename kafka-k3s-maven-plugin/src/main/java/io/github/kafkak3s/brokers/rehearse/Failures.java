@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * restarts the pods.
  */
 final class Failures implements StepActions {
-  /** Extra time beyond Kafka's own timeouts to allow for a busy machine, in ms. */
+  /** The time to wait in addition to Kafka's own timeouts, in ms, in case the machine is busy. */
   private static final long RESERVE = 3_000;
 
   private static final long LONG_RESERVE = 30_000;

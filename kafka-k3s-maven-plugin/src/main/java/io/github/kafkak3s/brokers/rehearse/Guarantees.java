@@ -16,8 +16,8 @@ record Guarantees(List<Guarantee> written) {
   static final String TOPICS = "topics get the configured replicas and min.insync.replicas";
 
   /**
-   * The implicit guarantee that acknowledged records survive as many lost disks as the availability
-   * model tolerates.
+   * The implicit guarantee that acknowledged records survive, provided that no more disks are lost
+   * than the availability model tolerates.
    */
   static final String NOTHING_LOST = "acknowledged records survive as long as enough disks do";
 
@@ -28,8 +28,9 @@ record Guarantees(List<Guarantee> written) {
   static final String NOTHING_ERASED = "empty disks do not erase the data of other nodes";
 
   /**
-   * Returns the first guarantee that covers the simultaneous failure of the given pods. A guarantee
-   * for n failures covers any n pods, and the pods that the model places in those failure domains.
+   * Returns the description of the first declared guarantee that covers the simultaneous failure of
+   * the given pods. A guarantee that tolerates n failures covers any n pods. It also covers the
+   * pods that the model places on the n failed Kubernetes nodes or zones.
    */
   Optional<String> findCoveringGuarantee(Promise promise, List<String> pods, Expectation model) {
     return written.stream()

@@ -13,9 +13,10 @@ import java.util.Optional;
 /**
  * Simulates disk losses while pods are down during a rehearsal. It empties as many disks as the
  * availability model tolerates, once among the replicas of a partition and once among the quorum
- * voters. It also empties the disks covered by each durability guarantee. It never empties enough
- * voters to elect a leader. Whether records were lost is only known after the final read of all
- * records.
+ * voters. It also empties the disks covered by each durability guarantee.
+ *
+ * <p>It never empties the disks of a majority of voters. Whether records were lost is only known
+ * after the final read of all records.
  */
 final class LostDisks {
   private final RehearsalContext context;
@@ -45,14 +46,15 @@ final class LostDisks {
   }
 
   /**
-   * Returns the sets of pods that lose their disks once they are down together. The plan is
-   * computed once.
+   * Returns the sets of pods whose disks are emptied as soon as all pods in the set are down. The
+   * sets are computed on the first call.
    */
   List<List<String>> plannedPodSets() {
     if (planned.isEmpty() && isWanted) {
       guarantees.written().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
-          // Skip guarantees in which each failure affects one pod, because any pods can test those.
+          // Skip guarantees in which each failure affects only one pod, because the disk losses
+          // planned below test those too.
           .filter(each -> affectedPods(each).size() > each.failures())
           .forEach(each -> planned.add(affectedPods(each)));
       context.recorder().replicas().values().stream()
@@ -67,7 +69,8 @@ final class LostDisks {
   }
 
   /**
-   * Plans the loss of the tolerated number of disks among the given pods, unless already planned.
+   * Chooses as many of the given pods as the cluster can tolerate losing disks on, and plans their
+   * disk loss. Does nothing if an existing plan already covers that many of these pods.
    */
   private void planDiskLoss(List<String> pods) {
     List<String> chosen = new ArrayList<>();
@@ -113,10 +116,11 @@ final class LostDisks {
   }
 
   /**
-   * Empties the disks of the {@code lost} pods and restarts all stopped pods.
+   * Empties the disks of the {@code lost} pods and restarts all stopped pods. If a pod refuses to
+   * format its empty disks, it is restarted as if it were listed under {@code reformat} in
+   * kafka.yaml.
    *
-   * @return the pods whose format step refused and that were restarted as if listed under
-   *     {@code reformat} in kafka.yaml
+   * @return the pods that refused to format their disks at first
    */
   static List<String> restartPods(
       RehearsalContext context, Step step, List<PodHandle> away, List<String> lost)
@@ -144,7 +148,7 @@ final class LostDisks {
     return refused;
   }
 
-  /** Returns a message for each pod whose format step refused to format. */
+  /** Returns a message for each pod that refused to format its empty disks. */
   static List<String> formatRefusalMessages(RehearsalContext context, List<String> pods) {
     return pods.stream()
         .flatMap(pod -> context.supervisor().refusal(context.pod(pod)).stream()
@@ -175,8 +179,8 @@ final class LostDisks {
   }
 
   /**
-   * Returns the pods affected by a guarantee's failures, or an empty list if the cluster could not
-   * recover from losing their disks.
+   * Returns the pods that go down in the failures that a guarantee tolerates. Returns an empty list
+   * if the cluster could not recover from losing the disks of those pods.
    */
   private List<String> affectedPods(Guarantee guarantee) {
     List<String> pods = model
@@ -190,11 +194,12 @@ final class LostDisks {
   }
 
   /**
-   * Returns a prediction for each disk loss performed, and for the loss of one more disk.
+   * Returns a prediction for each simulated disk loss, and one for losing more disks than the
+   * cluster tolerates.
    *
    * @param holds whether all acknowledged records were found
    * @param figure a description of how many records were found
-   * @param isEndTried whether a later step tests the loss of one more disk
+   * @param isEndTried whether a later step tests losing more disks than the cluster tolerates
    */
   List<Prediction> predictions(boolean holds, String figure, boolean isEndTried) {
     List<Prediction> claims = new ArrayList<>();

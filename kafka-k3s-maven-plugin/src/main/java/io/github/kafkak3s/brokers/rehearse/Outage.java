@@ -79,10 +79,10 @@ final class Outage {
   }
 
   /**
-   * Returns whether the observation can end: each promise has either held, or is predicted to break
-   * and has stayed broken for long enough.
+   * Returns whether the outage has been observed for long enough. This is the case once every
+   * operation has either succeeded, or has kept failing as predicted for the minimum time.
    *
-   * @param enough how long to observe a promise that is predicted to break, in ms
+   * @param enough the minimum time to observe an operation that is predicted to fail, in ms
    */
   boolean isConclusive(long enough) {
     return observablePromises().stream()
@@ -90,7 +90,10 @@ final class Outage {
             holds(promise) || length() >= enough && !expected.apply(promise).orElse(true));
   }
 
-  /** Observes the outage until the result is conclusive or {@code most} ms have passed. */
+  /**
+   * Observes the outage until {@link #isConclusive} returns true or the maximum time has passed.
+   * Both times are in ms.
+   */
   void watch(long enough, long most)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     do {

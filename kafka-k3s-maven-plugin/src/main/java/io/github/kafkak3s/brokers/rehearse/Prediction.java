@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * A prediction of the availability model, together with the behaviour observed on real brokers.
  *
- * @param promise the promise under test
+ * @param promise the capability under test, such as writes or durability
  * @param event the failure or action, such as {@code kafka-1 and kafka-2 are killed}
  * @param away the pods that were down, in order; empty for a rolling update
  * @param guarantee the guarantee that covers the event, such as {@code writes: 1 node failure}, if
  *     any
- * @param model whether the model predicts that the promise holds; empty if it has no result
+ * @param model whether the model predicts that the promise holds; empty if the model has no result
  * @param observed whether the promise held on the brokers; empty if it could not be observed
  * @param figure the measurement, such as {@code first acknowledgement after 9.4 s}
  */

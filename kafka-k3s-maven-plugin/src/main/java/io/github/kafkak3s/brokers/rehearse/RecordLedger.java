@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the records that clients have sent, had acknowledged and read, by partition. This class is
+ * Tracks which records were sent, acknowledged and read in each partition. This class is
  * thread-safe. All times are in ms since the start of the rehearsal.
  */
 final class RecordLedger {
@@ -19,7 +19,7 @@ final class RecordLedger {
   private Gap longest = Gap.NONE;
   private Gap total = Gap.NONE;
 
-  /** An interval in which a partition had pending records but acknowledged none. */
+  /** An interval in which a partition had pending records but did not acknowledge any of them. */
   record Gap(String partition, long from, long to) {
     static final Gap NONE = new Gap("", 0, 0);
 
@@ -92,7 +92,7 @@ final class RecordLedger {
             one.failed() + other.failed()));
   }
 
-  /** Records that the tailing consumer received a record. */
+  /** Marks a record as received by the consumer that follows the end of the partition. */
   synchronized void read(String partition, int number) {
     of(partition).read.set(number);
   }
@@ -119,7 +119,7 @@ final class RecordLedger {
     }
   }
 
-  /** Returns the partitions with no acknowledged record sent since the given time. */
+  /** Returns the partitions that have not acknowledged any record sent since the given time. */
   synchronized List<String> partitionsNotWrittenSince(long since) {
     return ledger.keySet().stream()
         .filter(partition -> ledger.get(partition).written < since)
@@ -138,14 +138,13 @@ final class RecordLedger {
     return lastFailure;
   }
 
-  /** Returns the number of partitions that receive traffic. */
   synchronized int partitionCount() {
     return ledger.size();
   }
 
   /**
-   * Returns the longest interval since the previous call in which a partition had pending records
-   * but acknowledged none. An interval that is still ongoing is counted from its start.
+   * Returns the longest {@link Gap} since the previous call. A gap that is still ongoing is
+   * measured from its start.
    */
   synchronized Gap takeLongestGap(long now) {
     Gap gap = longestGap(now);

@@ -46,8 +46,8 @@ public record Rehearsal(
    * @param failed the number of records that the producer failed to send
    * @param read the number of distinct records consumed
    * @param lost the number of acknowledged records missing from the final read
-   * @param longestGap the longest time that a partition with pending records acknowledged none, in
-   *     ms
+   * @param longestGap the longest time that a partition had pending records without acknowledging
+   *     any of them, in ms
    * @param longestGapAt the start time of that gap
    */
   public record Traffic(
@@ -72,7 +72,8 @@ public record Rehearsal(
   }
 
   /**
-   * Returns the verdict. A failure takes precedence over a disagreement, and both over a timeout.
+   * Returns the verdict. A failure takes precedence over a disagreement with the model, which takes
+   * precedence over a timeout.
    */
   public Verdict verdict() {
     boolean isBroken = steps.stream().anyMatch(step -> step.outcome() == StepResult.Outcome.FAILED)

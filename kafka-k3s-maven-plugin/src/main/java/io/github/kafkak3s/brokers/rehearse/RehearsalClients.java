@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends requests to the rehearsal's Kafka clients. {@code local.child.ClientRequests} defines the
- * verbs.
+ * Sends requests to the rehearsal's Kafka clients. The request types ("verbs") are defined in
+ * {@code local.child.ClientRequests}.
  */
 interface RehearsalClients {
   /** Signals a failed request. The message contains the original exception's class and message. */
@@ -27,10 +27,5 @@ interface RehearsalClients {
   CompletableFuture<List<List<String>>> sendRequest(
       long timeout, String verb, List<String> arguments);
 
-  /**
-   * Checks that the client process is running.
-   *
-   * @throws LocalException if the process has exited
-   */
   default void requireRunning() throws LocalException {}
 }

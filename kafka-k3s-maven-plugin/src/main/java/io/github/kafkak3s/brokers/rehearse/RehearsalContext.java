@@ -105,7 +105,10 @@ record RehearsalContext(
     progress.onProgress(step.word() + ": " + text, false);
   }
 
-  /** Reports an action and marks it in the timeline. */
+  /**
+   * Reports an action of the rehearsal, such as killing a pod, as progress and adds it to the
+   * timeline.
+   */
   void reportAction(Step step, String text) {
     recorder.recordAction(text, clock.now());
     reportProgress(step, text);
@@ -125,7 +128,8 @@ record RehearsalContext(
       throws RehearsalClients.RequestFailedException, RehearsalTimeoutException, LocalException,
           InterruptedException {
     CompletableFuture<List<List<String>>> answer = send(timeout, verb, arguments);
-    // The client enforces the timeout itself. Wait longer in case the machine is busy.
+    // The client process enforces the timeout itself, so wait longer here in case the machine is
+    // busy.
     await(2 * timeout + 5_000, answer::isDone);
     return responseOf(answer);
   }
@@ -182,13 +186,14 @@ record RehearsalContext(
     return await(START_TIMEOUT, () -> supervisor.areReady(pods) && isInSync());
   }
 
-  /** Returns whether every partition has all of its replicas in sync. */
   boolean isInSync() {
     return recorder.replicas().values().stream()
         .allMatch(TimelineRecorder.Replicas::isFullyReplicated);
   }
 
-  /** Describes pods that are not ready, or under-replicated partitions. */
+  /**
+   * Describes the pods that are not ready or, if all are ready, the under-replicated partitions.
+   */
   String describeUnhealthy() {
     List<String> names = pods.stream()
         .filter(pod -> !supervisor.isReady(pod))
@@ -207,7 +212,10 @@ record RehearsalContext(
     return MinimalFailure.joinNames(names);
   }
 
-  /** Joins names into a phrase and appends the singular or plural suffix. */
+  /**
+   * Joins names into a phrase and appends the singular or plural suffix, as in "kafka-0 and kafka-1
+   * come back".
+   */
   static String joinNames(List<String> names, String ofOne, String ofSeveral) {
     return joinNames(names) + (names.size() == 1 ? ofOne : ofSeveral);
   }

@@ -108,7 +108,8 @@ public final class RehearsalRun {
   private StepResult runOrSkipStep(Step step, long from)
       throws LocalException, InterruptedException {
     if (from > settings.limit().toMillis()) {
-      // Only the first step that was not run reports the timeout.
+      // Mark only one step as unfinished, and all later steps as skipped, so that the timeout is
+      // reported once.
       boolean isFirst = results.stream().noneMatch(each -> each.outcome() == Outcome.UNFINISHED);
       Outcome outcome = isFirst ? Outcome.UNFINISHED : Outcome.SKIPPED;
       return new StepResult(
@@ -193,7 +194,6 @@ public final class RehearsalRun {
         : Optional.of("not tried, because " + context.describeUnhealthy());
   }
 
-  /** Builds the result of the rehearsal. */
   Rehearsal buildResult(List<LocalChange> replacements, List<String> leftOut) {
     KafkaCluster cluster = context.cluster();
     List<LocalChange> allReplacements = new ArrayList<>(replacements);

@@ -88,8 +88,8 @@ final class RollingRestart implements StepActions {
     this.context = context;
     this.model = model;
     this.disks = disks;
-    // Check whether concurrent rollouts stop writes, because kubectl apply updates several
-    // workloads at the same time.
+    // kubectl apply updates all workloads at the same time. If that alone stops writes, the cluster
+    // is not required to keep accepting writes during the update.
     this.isTogether = model.isBrokenByConcurrentUpdates(Promise.WRITES);
     this.isPromised = context.brokers().size() > 1 && !isTogether;
   }

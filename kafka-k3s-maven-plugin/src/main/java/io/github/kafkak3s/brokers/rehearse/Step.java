@@ -8,15 +8,19 @@ public enum Step {
    * Formats and starts every pod, then waits for the quorum to form and the brokers to be ready.
    */
   FORM,
-  /** Creates a topic for each replication setting, and triggers creation of the internal topics. */
+  /**
+   * Creates a test topic for each combination of replication settings, and triggers the creation of
+   * Kafka's internal topics.
+   */
   TOPICS,
   /** Performs a rolling update of every workload, following its update strategy. */
   ROLL,
   /**
-   * Kills and restarts every broker and the active controller. Some of them also lose their disks.
+   * Kills and restarts every broker and the active controller, one at a time. Some of them also
+   * lose their disks.
    */
   KILL,
-  /** Kills as many pods as each guarantee tolerates, and then one more. */
+  /** Kills as many pods as each guarantee tolerates, and then one more pod. */
   LIMITS,
   /** Reads back every acknowledged record. */
   VERIFY,

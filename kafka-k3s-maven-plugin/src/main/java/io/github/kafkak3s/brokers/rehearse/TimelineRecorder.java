@@ -41,12 +41,14 @@ final class TimelineRecorder {
     pods.forEach(pod -> spans.put(pod, new ArrayList<>()));
   }
 
-  /** Returns the pod name for a Kafka node ID, or a label with the ID if no pod has it. */
+  /**
+   * Returns the pod name for a Kafka node ID, or a label that contains the ID if no pod has that
+   * ID.
+   */
   String name(int id) {
     return names.apply(id);
   }
 
-  /** Records the state of a pod. */
   synchronized void recordPodState(String pod, String state, long at) {
     List<Span> known = spans.get(pod);
     Span last = known.isEmpty() ? new Span(pod, 0, at, "down") : known.get(known.size() - 1);
@@ -72,7 +74,7 @@ final class TimelineRecorder {
     return leaders.isEmpty() ? "" : leaders.get(leaders.size() - 1).pod();
   }
 
-  /** Records that every voter had caught up with the quorum's leader. */
+  /** Records the time at which all voters had caught up with the quorum leader. */
   synchronized void recordVotersCaughtUp(long at) {
     followedAt = Math.max(followedAt, at);
   }
@@ -106,7 +108,6 @@ final class TimelineRecorder {
     return new TreeMap<>(replicas);
   }
 
-  /** Records an error in the test clients themselves. */
   synchronized void recordClientError(String text) {
     problems.add(text);
   }
@@ -118,7 +119,6 @@ final class TimelineRecorder {
     return next;
   }
 
-  /** Records an action of the rehearsal. */
   synchronized void recordAction(String text, long at) {
     marks.add(new Mark(at, text));
   }

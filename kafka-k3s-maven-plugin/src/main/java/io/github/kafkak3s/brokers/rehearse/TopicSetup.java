@@ -96,7 +96,9 @@ final class TopicSetup implements StepActions {
     return context.topics().values().stream().mapToInt(Topic::partitions).sum();
   }
 
-  /** Returns the partition count that makes each broker lead one partition. */
+  /**
+   * Returns the partition count for a test topic, chosen so that each broker leads one partition.
+   */
   private String partitionCount() {
     return Integer.toString(context.brokers().size());
   }
@@ -176,8 +178,9 @@ final class TopicSetup implements StepActions {
   }
 
   /**
-   * Creates a test topic with the given replication settings. It substitutes for topics with those
-   * settings that the test clients cannot write to, such as Kafka's internal topics.
+   * Creates a test topic with the given replication settings. It is a substitute for the real
+   * topics with those settings, such as Kafka's internal topics, which the test clients cannot
+   * write to.
    */
   private void createTopicLike(Topics setting)
       throws RehearsalTimeoutException, LocalException, InterruptedException {

@@ -20,14 +20,12 @@ import java.util.function.Function;
  * milliseconds since the start of the rehearsal.
  */
 public final class RehearsalJson {
-  /** The file name of the JSON report. */
   public static final String FILE_NAME = "rehearsal.json";
 
   private static final String VERSION = "kafka-k3s/rehearsal/v1";
 
   private RehearsalJson() {}
 
-  /** Returns the JSON report for a rehearsal. */
   public static String write(Rehearsal rehearsal) {
     String json = JsonWriter.write(Json.object(
         "apiVersion", VERSION,
@@ -139,7 +137,6 @@ public final class RehearsalJson {
         "why", replacement.why());
   }
 
-  /** Returns the pod name, or null if it is empty. */
   private static String nullIfEmpty(String pod) {
     return pod.isEmpty() ? null : pod;
   }

@@ -24,7 +24,6 @@ public final class RehearsalMessages {
 
   private RehearsalMessages() {}
 
-  /** Returns the reason for the verdict. */
   static String verdictReason(Rehearsal rehearsal) {
     return switch (rehearsal.verdict()) {
       case HOLDS -> successSummary(rehearsal);
@@ -46,7 +45,6 @@ public final class RehearsalMessages {
     };
   }
 
-  /** Returns whether a step failed or did not finish. */
   static boolean isFailedOrUnfinished(StepResult step) {
     return step.outcome() == Outcome.FAILED || step.outcome() == Outcome.UNFINISHED;
   }
@@ -76,8 +74,9 @@ public final class RehearsalMessages {
   }
 
   /**
-   * Returns the failures and timeouts, or the disagreements with the model if nothing failed. The
-   * first few get a line each, and a final line counts the rest.
+   * Returns a message for each failure or timeout. If nothing failed, returns a message for each
+   * disagreement with the model instead. Only the first few messages are listed, followed by a
+   * count of the omitted ones.
    */
   public static List<String> failureMessages(Rehearsal rehearsal) {
     List<String> reasons = new ArrayList<>();
@@ -111,20 +110,19 @@ public final class RehearsalMessages {
             + " (kafka-k3s.rehearse.drill)");
   }
 
-  /** Describes a disagreement between the model and the brokers. */
   static String describeDisagreement(Prediction claim) {
     return claim.promise().displayName() + ", " + claim.event() + ": the model says \""
         + statusLabel(claim.promise(), claim.model()) + "\", the brokers say \""
         + statusLabel(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
   }
 
-  /** Returns the predictions that the brokers contradicted. */
   static List<Prediction> disagreements(Rehearsal rehearsal) {
     return rehearsal.claims().stream().filter(Prediction::isDisagreement).toList();
   }
 
   /**
-   * Returns {@code holds}, {@code stops} or {@code loses} for a promise, or {@code ?} if unknown.
+   * Returns the report label for a promise: {@code holds} if it holds, {@code stops} or (for
+   * durability) {@code loses} if it does not, and {@code ?} if this is unknown.
    */
   static String statusLabel(Promise promise, Optional<Boolean> holds) {
     return holds
@@ -132,7 +130,6 @@ public final class RehearsalMessages {
         .orElse("?");
   }
 
-  /** Summarizes how many records were sent, acknowledged, read and lost. */
   static String describeRecordCounts(Traffic traffic) {
     if (traffic.sent() == 0) {
       return "no records were written";
@@ -180,7 +177,7 @@ public final class RehearsalMessages {
         .toList();
   }
 
-  /** Returns a value of a local change, masked if it contains a secret. */
+  /** Returns the old or new value of a {@link LocalChange} for display, with any secret masked. */
   static String maskIfSecret(LocalChange replacement, String value) {
     if (SecretMask.mask(value, "", false).equals(value)) {
       String name = replacement.what() + "=";

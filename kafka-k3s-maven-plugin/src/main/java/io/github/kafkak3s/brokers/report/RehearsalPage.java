@@ -26,7 +26,6 @@ public final class RehearsalPage {
 
   private RehearsalPage() {}
 
-  /** Returns the HTML report for a rehearsal. */
   public static String write(Rehearsal rehearsal) {
     Map<String, Object> values = new HashMap<>();
     values.put("cluster", rehearsal.cluster());

@@ -81,7 +81,8 @@ record TimelineRows(Rehearsal rehearsal) {
   }
 
   /**
-   * Returns the intervals with under-replicated or offline partitions, each with its peak count.
+   * Returns the intervals in which partitions were under-replicated or offline, each with the
+   * highest number of affected partitions.
    */
   private List<Map<String, Object>> unhealthyPartitionSpans(List<Partition> changes) {
     Map<String, Integer> replicas = new HashMap<>();

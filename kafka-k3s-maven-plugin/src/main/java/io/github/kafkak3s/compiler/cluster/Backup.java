@@ -32,7 +32,6 @@ public record Backup(KafkaFile file) {
         + (file.environment().isEmpty() ? "" : "/" + file.environment());
   }
 
-  /** Returns the tag of the snapshots to restore. */
   public String sourceTag() {
     return restore()
         .flatMap(restore -> restore.optionalValue(RestoreSpec.FROM))
@@ -40,9 +39,9 @@ public record Backup(KafkaFile file) {
   }
 
   /**
-   * Returns the id under which the cluster records the progress of the restore. The id depends only
-   * on the source cluster, the point in time and the selected topics, so a restore resumes after
-   * other corrections, such as a longer retention.
+   * Returns the id under which the progress of the restore is recorded. The id depends only on the
+   * source cluster, the point in time and the selected topics. A restore therefore resumes after
+   * the user corrects any other setting, such as the retention time.
    */
   public Optional<String> restoreId() {
     return restore()

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Computes the PodDisruptionBudgets. Budgets never overlap, because a pod covered by two budgets
- * cannot be evicted (Kubernetes, "Specifying a Disruption Budget for your Application").
+ * Computes the PodDisruptionBudgets. The budgets never overlap, because a pod that is covered by
+ * two budgets cannot be evicted (see "Specifying a Disruption Budget for your Application" in the
+ * Kubernetes documentation).
  */
 record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<String> notes) {
   List<Budget> resolve(String cluster) {
@@ -115,7 +116,7 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
 
   /**
    * Returns the replication setting that tolerates the fewest unavailable replicas, or the first
-   * such setting if there is a tie.
+   * such setting if there is a tie. Settings with only one replica are ignored.
    */
   private Optional<Setting> leastTolerantSetting() {
     Setting tightest = null;

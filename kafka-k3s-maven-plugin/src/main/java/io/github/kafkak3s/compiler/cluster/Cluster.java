@@ -46,12 +46,12 @@ public record Cluster(
     return file.spec();
   }
 
-  /** Returns the cluster's name; a DNS label. */
+  /** Returns the cluster's name, which is a valid DNS label. */
   public String name() {
     return file.name();
   }
 
-  /** Returns the namespace of every object. */
+  /** Returns the namespace of the cluster's objects. */
   public String namespace() {
     return file.metadata().effectiveNamespace();
   }
@@ -66,7 +66,7 @@ public record Cluster(
     return Located.values(file.metadata().value(Metadata.LABELS));
   }
 
-  /** Returns the user's annotations, for the metadata of every object. */
+  /** Returns the user's annotations, which are added to every object. */
   public Map<String, String> annotations() {
     return Located.values(file.metadata().value(Metadata.ANNOTATIONS));
   }
@@ -95,8 +95,8 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the bundle contains the Namespace. Current defaults never create
-   * {@code default} or {@code kube-*}.
+   * Returns whether the bundle contains a Namespace object. With the current defaults, the system
+   * namespaces {@code default} and {@code kube-*} are never included.
    */
   public boolean createNamespace() {
     boolean isKubernetes = namespace().equals("default") || namespace().startsWith("kube-");
@@ -119,8 +119,8 @@ public record Cluster(
   }
 
   /**
-   * Returns whether the cluster needs the provisioner, because it has topics or users, or its nodes
-   * have changed.
+   * Returns whether the cluster needs the provisioner. It does if it declares topics or users, has
+   * been scaled up, or has replicas to move.
    */
   public boolean needsProvisioner() {
     return !topics.isEmpty()
@@ -161,12 +161,11 @@ public record Cluster(
     return defaults.bootstrapsAutomatically(release);
   }
 
-  /** Returns whether there is a metrics exporter. */
   public boolean hasExporter() {
     return metrics().flatMap(Metrics::exporter).isPresent();
   }
 
-  /** Returns whether there are users with passwords. */
+  /** Returns whether any user authenticates with a password. */
   public boolean hasPasswords() {
     return security.isPresent() && security.get().hasPasswords();
   }
@@ -213,7 +212,7 @@ public record Cluster(
         .orElseThrow();
   }
 
-  /** Returns the bootstrap host for clients in pods. */
+  /** Returns the bootstrap host name for clients inside the Kubernetes cluster. */
   public String bootstrapHost() {
     return name() + "-bootstrap" + hostNameSuffix();
   }

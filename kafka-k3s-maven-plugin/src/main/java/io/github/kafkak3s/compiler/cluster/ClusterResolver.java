@@ -32,7 +32,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Resolves a kafka.yaml: all defaults, ids, names, addresses, the quorum and the budgets. */
+/**
+ * Resolves a cluster from kafka.yaml by applying the defaults and computing the node ids, names,
+ * addresses, quorum and PodDisruptionBudgets.
+ */
 public final class ClusterResolver {
   /**
    * The first Kubernetes minor release with ValidatingAdmissionPolicy in
@@ -129,7 +132,7 @@ public final class ClusterResolver {
     return Optional.of(cluster);
   }
 
-  /** Validates the fields that are used without further resolution. */
+  /** Validates the kafka.yaml fields that are used as they are written. */
   private void checkPassThroughFields(Cluster cluster) {
     checkMetadataVersion(cluster.release());
     checkLogging(cluster.release());
@@ -268,9 +271,9 @@ public final class ClusterResolver {
   }
 
   /**
-   * Adds a note if the NetworkPolicy would block a user's application. A user without a namespace
-   * is assumed to run in Kafka's namespace. Super users, who are usually people, and clusters with
-   * external listeners are skipped.
+   * Adds a note if the NetworkPolicy would block a user's application. If a user has no {@code
+   * namespace}, its application is assumed to run in Kafka's namespace. The check skips super
+   * users, who are usually people, and clusters with external listeners.
    */
   private void noteBlockedUser(Cluster cluster) {
     if (cluster.clientNamespaces().isEmpty()

@@ -24,7 +24,7 @@ public record CommittedPlacement(
     Map<String, Integer> factors,
     Map<String, Integer> internalFactors,
     boolean raisesInternalTopics) {
-  /** The placement of a cluster without a committed bundle. */
+  /** The empty placement, for a cluster that has no committed bundle. */
   public static final CommittedPlacement NONE =
       new CommittedPlacement(Map.of(), Set.of(), Set.of(), Map.of(), Map.of(), false);
 }

@@ -57,7 +57,8 @@ public final class ComputedOptions {
       return Optional.of(exact);
     }
     if (option.contains("oauthbearer")) {
-      // Users may set the OAuth properties for clock skew and key refresh.
+      // Allow the node-wide sasl.oauthbearer.* properties, which users need to tune clock skew and
+      // key refresh.
       return option.startsWith("sasl.") ? Optional.empty() : Optional.of("spec.oauth");
     }
     for (Map.Entry<String, String> prefix : PREFIXES.entrySet()) {

@@ -101,8 +101,8 @@ public record Defaults(
   }
 
   /**
-   * Creates defaults from the two version numbers alone, without a quorum, jars or an admission
-   * policy from a committed bundle.
+   * Creates defaults from the two defaults versions alone, without the quorum, jars or admission
+   * policy of a committed bundle.
    */
   public Defaults(Level level, Level formed) {
     this(
@@ -130,7 +130,6 @@ public record Defaults(
     return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
-  /** Returns a copy with the given quorum. */
   public Defaults withQuorum(FormedQuorum other) {
     return new Defaults(level, formed, provisioner, other, hasFirstPolicy, releasedJars);
   }
@@ -185,7 +184,7 @@ public record Defaults(
     return isAtLeast(Level.PROVISIONER_DEPLOYMENT);
   }
 
-  /** Returns whether partitions are limited to their share of the disk by default. */
+  /** Returns whether the default retention size limits each partition to a share of the disk. */
   boolean limitsRetentionByDisk() {
     return formedSince(Level.SAFER_STARTUP);
   }

@@ -45,8 +45,9 @@ final class DiskDemand {
   }
 
   /**
-   * Adds a topic with a delete cleanup policy. {@code count} is its total number of partition
-   * replicas.
+   * Adds the retention limit of a topic with {@code cleanup.policy=delete} to the total.
+   *
+   * @param count the topic's total number of replicas across all partitions
    */
   void add(String name, Located<TopicSpec> topic, Map<String, String> config, long count) {
     String limit = TieredTopics.diskLimitProperty(config);
@@ -85,7 +86,8 @@ final class DiskDemand {
       smallest = Math.min(smallest, disk);
       isWritten |= Retention.isRetentionSizeConfigured(spec, pool);
     }
-    // Kafka spreads replicas evenly across brokers, regardless of disk size.
+    // Compare the average per broker with the smallest disk, because Kafka spreads replicas evenly
+    // across brokers regardless of disk size.
     long brokers = Math.min(Pool.nodesOf(pools).size(), replicas);
     if (isWritten && brokers > 0 && all / brokers > smallest) {
       RetentionLimits fit =

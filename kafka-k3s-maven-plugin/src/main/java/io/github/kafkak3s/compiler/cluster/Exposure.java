@@ -18,12 +18,10 @@ public record Exposure(ExposureType type, String host, int port, Optional<String
     return type == ExposureType.NODE_PORT || type == ExposureType.SERVICE_LB;
   }
 
-  /** Returns the advertised host of a broker. */
   public String hostOf(String pod) {
     return sharesHost() ? host : pod + "." + host;
   }
 
-  /** Returns the advertised port of a broker. */
   public int portOf(int node) {
     return sharesHost() ? port + 1 + node : port;
   }

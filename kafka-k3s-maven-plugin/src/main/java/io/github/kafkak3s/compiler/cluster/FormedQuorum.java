@@ -6,13 +6,14 @@ import java.util.Set;
 /**
  * The quorum and replication factor of the running cluster, as recorded in its committed bundle.
  *
- * @param voters {@code controller.quorum.voters} by pod; empty if nothing is committed
+ * @param voters the value of {@code controller.quorum.voters} for each pod; empty if no bundle is
+ *     committed
  * @param isDynamic whether controllers can join and leave the running quorum (KIP-853)
  * @param images the images of the cluster's pods
  * @param replicas the committed default replication factor; {@code Integer.MAX_VALUE} if unknown
  * @param isReplicated whether the provisioner adds replicas to existing topics
- * @param isGuardedByPolicy whether only {@code bootstrap} and {@code reformat} control which
- *     controllers may format an empty disk
+ * @param isGuardedByPolicy whether the {@code bootstrap} and {@code reformat} fields alone decide
+ *     which controllers may format an empty disk, without an automatic check
  * @param placement the committed brokers and the replication factors of declared topics
  */
 public record FormedQuorum(
@@ -23,7 +24,7 @@ public record FormedQuorum(
     boolean isReplicated,
     boolean isGuardedByPolicy,
     CommittedPlacement placement) {
-  /** The quorum of a cluster without a committed bundle. */
+  /** The empty quorum, for a cluster that has no committed bundle. */
   public static final FormedQuorum NONE = new FormedQuorum(
       Map.of(), false, Set.of(), Integer.MAX_VALUE, false, false, CommittedPlacement.NONE);
 

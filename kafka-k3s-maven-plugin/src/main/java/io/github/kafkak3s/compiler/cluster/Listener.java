@@ -11,13 +11,14 @@ import java.util.Set;
 /**
  * A Kafka listener.
  *
- * @param name the listener name in Kafka, upper case by convention: {@code REPLICATION}
+ * @param name the listener name in Kafka, in upper case by convention, such as {@code REPLICATION}
  * @param port the TCP port
- * @param purpose the kind of peer that connects to it
- * @param portName the Kubernetes port name: lower case, at most 15 characters
- * @param isEncrypted whether it uses TLS
+ * @param purpose the kind of peer that connects to the listener
+ * @param portName the Kubernetes port name, in lower case and at most 15 characters long
+ * @param isEncrypted whether the listener uses TLS
  * @param authentication how clients authenticate
- * @param exposure its external access; present only with purpose EXTERNAL
+ * @param exposure how external clients reach the listener; present only if the purpose is {@code
+ *     EXTERNAL}
  */
 public record Listener(
     String name,
@@ -44,7 +45,6 @@ public record Listener(
     return listener.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the listeners with the given purpose, in order. */
   static List<Listener> withPurpose(List<Listener> listeners, Purpose purpose) {
     return listeners.stream().filter(listener -> listener.purpose == purpose).toList();
   }
@@ -54,12 +54,10 @@ public record Listener(
     return roles.contains(purpose == Purpose.CONTROLLERS ? Role.CONTROLLER : Role.BROKER);
   }
 
-  /** Returns whether clients authenticate with a password. */
   public boolean requiresPassword() {
     return authentication == Authentication.SCRAM_SHA_512;
   }
 
-  /** Returns whether clients authenticate with a certificate. */
   public boolean requiresCertificate() {
     return authentication == Authentication.MUTUAL_TLS;
   }

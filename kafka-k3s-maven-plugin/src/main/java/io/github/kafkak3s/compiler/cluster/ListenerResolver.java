@@ -39,8 +39,8 @@ final class ListenerResolver {
   private final Findings findings;
 
   /**
-   * All listeners, defaults first, so that a conflict is reported at the listener that the user
-   * declared.
+   * All listeners. The default listeners come first, so that a conflict is reported at the listener
+   * that the user declared.
    */
   private final List<Declared> declared = new ArrayList<>();
 
@@ -177,7 +177,7 @@ final class ListenerResolver {
   /**
    * Creates a listener.
    *
-   * @param own the listener's authentication, if it overrides the cluster's
+   * @param own the listener's authentication method, if it overrides the cluster's method
    */
   private Listener listener(
       String name,

@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param spec the {@code metrics} section of kafka.yaml
  */
 public record Metrics(MetricsSpec spec) {
-  /** The name of the metrics container port. */
   public static final String PORT_NAME = "metrics";
 
   /** The Kafka user that the exporter authenticates as. */

@@ -67,7 +67,10 @@ record MetricsResolver(Findings findings) {
     }
   }
 
-  /** Returns the exporter's Kafka user if clients must authenticate. */
+  /**
+   * Returns the Kafka user of the metrics exporter, or empty if the exporter does not need to
+   * authenticate.
+   */
   static Optional<User> resolveExporterUser(KafkaSpec spec, Findings findings) {
     if (!hasUser(spec)) {
       return Optional.empty();
@@ -84,7 +87,7 @@ record MetricsResolver(Findings findings) {
     return Optional.of(new User(Metrics.USER, false, permissions, Map.of(), Optional.empty()));
   }
 
-  /** Returns whether the exporter authenticates. */
+  /** Returns whether the metrics exporter needs a Kafka user to authenticate as. */
   static boolean hasUser(KafkaSpec spec) {
     return spec.value(KafkaSpec.AUTHENTICATION) != Authentication.NONE
         && spec.find(KafkaSpec.METRICS)

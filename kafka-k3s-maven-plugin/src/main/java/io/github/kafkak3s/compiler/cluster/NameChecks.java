@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reports names that would produce object names that are too long or already in use. Names are
- * never truncated.
+ * Reports names in kafka.yaml that would result in Kubernetes object names that are too long or
+ * already in use. Names are never truncated.
  *
  * @param isDynamic whether the cluster has been scaled up and therefore has a provisioner
  */
@@ -44,8 +44,8 @@ record NameChecks(boolean isDynamic, Findings findings) {
   private static final int DNS_NAME = 253;
 
   /**
-   * The StatefulSet controller labels pods with the set's name, a hyphen and a hash of up to ten
-   * characters.
+   * The length of the suffix in a pod's {@code controller-revision-hash} label. The label consists
+   * of the StatefulSet's name, a hyphen and a hash of up to ten characters.
    */
   private static final int REVISION_HASH_LENGTH = 11;
 
@@ -62,7 +62,8 @@ record NameChecks(boolean isDynamic, Findings findings) {
     }
     checkLength(name.value() + "-bootstrap", "the Service", LABEL, name.place());
     if (isProvisioned(file.spec())) {
-      // The Job name becomes a label value on its pod.
+      // The Job name must fit the length limit for labels, because it becomes a label value on the
+      // Job's pod.
       checkLength(name.value() + "-provision-0123456789", "the Job", LABEL, name.place());
     }
     file.spec()

@@ -12,10 +12,12 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Computes the complete Kafka config of each node in a pool. Replication properties are written for
- * both roles: explicitly created topics get the controller's values, and clusters formatted by
- * Kafka 4.1 or later persist the active controller's initial min.insync.replicas (ELR, KIP-966; see
- * apache/kafka pull request 20237).
+ * Computes the complete Kafka config of each node in a pool.
+ *
+ * <p>Replication properties are written for controllers as well as brokers, for two reasons.
+ * Explicitly created topics get their defaults from the controller. In addition, a cluster
+ * formatted by Kafka 4.1 or later persists the active controller's initial {@code
+ * min.insync.replicas} (Eligible Leader Replicas, KIP-966; see apache/kafka pull request 20237).
  */
 record NodeOptions(
     String cluster,
@@ -52,11 +54,13 @@ record NodeOptions(
         open.add(listener);
         bound.add(listener.name() + "://:" + listener.port());
       }
-      // A controller that joins a dynamic quorum must advertise its own address.
+      // Advertise the controller listener only in a dynamic quorum, where a joining controller must
+      // announce its own address.
       if (listener.isOpenedBy(roles) && (!forControllers || quorum.isDynamic())) {
         advertised.add(listener.name() + "://" + advertisedAddress(listener, id, pod, host));
       }
-      // Brokers also map the controller listener, because they connect to it.
+      // Brokers need the controller listener in their security protocol map too, because they
+      // connect to it.
       if (forControllers || broker) {
         protocols.add(listener.name() + ":" + listener.protocol());
       }
@@ -89,8 +93,8 @@ record NodeOptions(
       options.put("metadata.log.dir", logDirectories.get(0));
     }
     if (broker) {
-      // With Kafka's 60 s default, a broker exits and enters CrashLoopBackOff while another node is
-      // still pulling the image.
+      // Raise the timeout. With Kafka's default of 60 s, a broker exits and enters CrashLoopBackOff
+      // while another node is still pulling the image.
       options.put("initial.broker.registration.timeout.ms", "600000");
       options.put("auto.create.topics.enable", "false");
     }
@@ -110,7 +114,10 @@ record NodeOptions(
         .orElse(host + ":" + listener.port());
   }
 
-  /** Returns the listener names for a purpose. Kafka nodes connect to the first. */
+  /**
+   * Returns the names of the listeners with the given purpose. Kafka nodes connect to the first
+   * listener in the list.
+   */
   private List<String> listenerNamesFor(Listener.Purpose purpose) {
     return Listener.withPurpose(listeners, purpose).stream().map(Listener::name).toList();
   }

@@ -112,12 +112,15 @@ public record OAuth(
     return Optional.empty();
   }
 
-  /** Returns whether the provider requires a scope but none is configured. */
+  /** Returns whether the provider requires a scope and no scope is configured. */
   boolean lacksScope() {
     return scope.isEmpty() && Provider.OKTA.issuer.matcher(issuer).matches();
   }
 
-  /** Returns the JVM option that allows the JWKS URL. Brokers do not start without it. */
+  /**
+   * Returns the JVM option that adds the JWKS URL to Kafka's allow list. Brokers do not start
+   * without this option.
+   */
   String jvmOption() {
     return ALLOWED + keys;
   }
@@ -144,15 +147,16 @@ public record OAuth(
     options.put(
         prefix + "sasl.enabled.mechanisms",
         hasPasswords ? "SCRAM-SHA-512," + MECHANISM : MECHANISM);
-    // If the OAuth login module has options, it must also be able to create an unsecured token for
-    // the broker itself. That token never leaves the broker.
+    // If the OAuth login module has any options, it tries to create an unsecured token for the
+    // broker itself, so it needs a subject claim. That token never leaves the broker.
     options.put(
         own + "sasl.jaas.config",
         buildJaasConfig(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
         CLASSES + "OAuthBearerValidatorCallbackHandler");
-    // Without reauthentication, an open connection outlives its token.
+    // Require reauthentication, because otherwise a connection would stay open after its token has
+    // expired.
     options.put(own + "connections.max.reauth.ms", "3600000");
     return options;
   }

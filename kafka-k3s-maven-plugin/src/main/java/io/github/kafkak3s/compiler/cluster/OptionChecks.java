@@ -50,8 +50,8 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
   }
 
   /**
-   * Reports a computed property. Unsupported SASL mechanisms get their own message, because no
-   * field can enable them.
+   * Reports a property that the user has set although the compiler computes it. Unsupported SASL
+   * mechanisms get their own message, because no kafka.yaml field can enable them.
    */
   private void reportComputedProperty(String name, Option option, String field) {
     Matcher other = OTHER_MECHANISM.matcher(name + "=" + option.text());

@@ -43,7 +43,6 @@ public record Pool(
   public record Resources(
       Map<String, String> requests, Map<String, String> limits, int heapMebibytes) {}
 
-  /** Returns the name of a pool's StatefulSet. */
   public static String objectName(String cluster, String pool) {
     return pool.equals(cluster) ? cluster : cluster + "-" + pool;
   }
@@ -62,12 +61,10 @@ public record Pool(
     return nodesOf(pools.stream().filter(pool -> pool.has(role)).toList());
   }
 
-  /** Returns the name of the pool's ConfigMap. */
   public String configMapName() {
     return objectName + "-config";
   }
 
-  /** Returns whether the pool's nodes have the given role. */
   public boolean has(Role role) {
     return roles.contains(role);
   }

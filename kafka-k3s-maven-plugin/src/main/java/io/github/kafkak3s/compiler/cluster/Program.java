@@ -7,7 +7,10 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The jars that bundles contain. The build compiles each from a package of {@code src/runtime}. */
+/**
+ * The programs that bundles contain as jars. The build compiles each jar from one package in {@code
+ * src/runtime}.
+ */
 public enum Program {
   NODE(
       "node",
@@ -59,7 +62,10 @@ public enum Program {
     return packageName + ".jar";
   }
 
-  /** Returns the purpose of the program, in short lines that start with its file name. */
+  /**
+   * Returns a description of the program. It starts with the jar's file name and is wrapped into
+   * short lines.
+   */
   public String description() {
     return fileName() + " " + purpose;
   }

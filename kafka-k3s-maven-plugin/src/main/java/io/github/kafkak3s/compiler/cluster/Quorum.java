@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The KRaft quorum configuration. New clusters use a static voter list, which needs no manual
- * repair after losing two of three disks.
+ * The KRaft quorum configuration. New clusters use a static voter list, because a static quorum
+ * needs no manual repair after losing two of three disks.
  *
  * <p>Adding controllers to a running cluster switches it to a dynamic quorum permanently. New
- * controllers start without a voter list and join. Existing controllers keep their list: they need
- * it to find a leader until the quorum is dynamic, even if the scale-up is reverted first. Kafka
- * ignores the list afterwards.
+ * controllers start without a voter list and join the quorum. Existing controllers keep their voter
+ * list, because they need it to find a leader until the switch is complete, even if the scale-up is
+ * reverted before then. Kafka ignores the list afterwards.
  *
  * @param isDynamic whether controllers can join at runtime
  */
@@ -34,7 +34,7 @@ record Quorum(
 
   /**
    * Returns a dynamic quorum if controllers are being added and the running cluster supports the
-   * switch; otherwise an unchanged quorum.
+   * switch. Otherwise returns an equal quorum.
    */
   Quorum dynamicIfScalingUp(String image) {
     Set<String> present = new HashSet<>();
@@ -43,7 +43,8 @@ record Quorum(
     boolean grows = !present.isEmpty()
         && present.size() < wanted.size()
         && wanted.containsAll(present)
-        // An even voter count is unsafe: two voters tolerate no failure.
+        // Require an odd number of voters, because an even number is unsafe: two voters, for
+        // example, tolerate no failure.
         && wanted.size() % 2 == 1
         && formed.images().contains(image)
         && release.has(Threshold.QUORUM_UPGRADE);

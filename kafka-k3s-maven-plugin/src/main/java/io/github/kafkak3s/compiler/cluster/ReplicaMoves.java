@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The broker and replication factor changes that require the provisioner to move replicas. A move
- * can take longer than any number of commits, so each change stays in later bundles until another
- * change reverses it.
+ * The changes to brokers and replication factors that require the provisioner to move replicas. A
+ * move may still be running several commits later, so each change is carried over into later
+ * bundles until another change reverses it.
  *
  * @param added the node ids of brokers that joined the running cluster or are no longer drained
- * @param draining the node ids of the pods in {@code drain}
- * @param removed the node ids of brokers that have left
+ * @param draining the node ids of the pods listed under {@code drain}
+ * @param removed the node ids of brokers that were removed from the cluster
  * @param shrinking the topics whose replication factor was lowered, each with its former factor
  * @param raisesInternalTopics whether the replication factor of an internal topic was raised
  */

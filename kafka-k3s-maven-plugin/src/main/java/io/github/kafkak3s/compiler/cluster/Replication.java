@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The effective replication settings of a pool. Unless set under {@code config:}, replication
- * factors default to the broker count, at most three, and min in-sync replicas to one less than the
- * factor.
+ * The effective replication settings of a pool. Unless they are set under {@code config:},
+ * replication factors default to the broker count, capped at three. The min ISR defaults to one
+ * less than the replication factor.
  *
- * @param settings the settings for default topics and for each internal topic
+ * @param settings the settings for ordinary topics and for each internal topic
  */
 public record Replication(List<Setting> settings) {
   static final String DEFAULT_FACTOR = "default.replication.factor";
@@ -56,8 +56,8 @@ public record Replication(List<Setting> settings) {
     int defaultFactor = parseIntProperty(config, DEFAULT_FACTOR, derivedFactor);
     int minIsr = parseIntProperty(config, MIN_ISR, minIsrFor(defaultFactor));
     int transactionFactor = parseIntProperty(config, TRANSACTION_FACTOR, derivedFactor);
-    // __consumer_offsets uses the cluster's min ISR, so it needs more replicas than that to stay
-    // writable during a restart.
+    // __consumer_offsets uses the cluster's min ISR, so its replication factor must be higher than
+    // the min ISR for the topic to stay writable during a restart.
     int offsetsFactor =
         minIsr < derivedFactor ? derivedFactor : Math.max(derivedFactor, defaultFactor);
     List<Setting> settings = new ArrayList<>();
@@ -91,7 +91,7 @@ public record Replication(List<Setting> settings) {
     return new Replication(List.copyOf(settings));
   }
 
-  /** Returns the replicas per broker, rounded up, of a topic with default settings. */
+  /** Returns how many replicas each broker holds of a topic with default settings, rounded up. */
   int defaultTopicReplicasPerBroker(Map<String, String> config, int brokers) {
     long replicas =
         (long) parseIntProperty(config, PARTITIONS, 1) * settings.get(0).factor();

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Resolves a pool's cpu, memory and heap. */
+/** Resolves a pool's CPU, memory and heap settings. */
 record ResourceResolver(PoolSpec pool, Findings findings) {
   /**
    * The minimum heap in MiB. With less, a broker exits at startup because the log cleaner needs a
@@ -28,12 +28,15 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
   private static final int MIN_HEAP = 256;
 
   /**
-   * The maximum default heap in MiB, from Kafka's operations guide. Additional memory is more
-   * useful as page cache.
+   * The upper limit for the default heap size, in MiB, taken from Kafka's operations guide. Any
+   * additional memory is more useful as page cache.
    */
   private static final int MAX_HEAP = 6144;
 
-  /** A CPU amount this large indicates a missing unit, such as 250 for 250m. */
+  /**
+   * The CPU amount from which a value is assumed to lack its unit, such as {@code 250} instead of
+   * {@code 250m}.
+   */
   private static final Quantity TOO_MANY_CORES = Quantity.of("100");
 
   private static final String CPU = "cpu";

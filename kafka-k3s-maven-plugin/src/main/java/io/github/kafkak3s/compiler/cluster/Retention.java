@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the default retention size. Kafka's own default only limits retention time, so busy
+ * Computes the default retention size. Kafka's own default only limits the retention time, so busy
  * topics can fill the disk.
  *
- * <p>The limit lets four full partitions use 80% of a volume, or more partitions if topics have
- * more by default. Few topics grow that large, and a lower limit would delete their records while
- * the disk is nearly empty.
+ * <p>The limit is chosen so that four full partitions use 80% of a volume. If a topic with default
+ * settings puts more than four partitions on a volume, that number is used instead. Few topics grow
+ * that large, and a lower limit would delete their records while the disk is nearly empty.
  */
 public final class Retention {
   private static final String BYTES = "log.retention.bytes";
@@ -28,12 +28,13 @@ public final class Retention {
   private Retention() {}
 
   /**
-   * Returns a broker's default retention properties. Returns none if kafka.yaml sets a retention
-   * size, a retention time above Kafka's default, or compaction.
+   * Returns a broker's default retention properties. The result is empty if kafka.yaml sets a
+   * retention size, a retention time above Kafka's default, or compaction.
    *
    * @param config the Kafka properties in kafka.yaml
    * @param storage the broker's volumes
-   * @param partitions the broker's partition count for a topic with default settings
+   * @param partitions the number of partitions that the broker holds of a topic with default
+   *     settings
    */
   static Map<String, String> defaultRetentionProperties(
       BrokerConfig config, Storage storage, int partitions) {
@@ -46,14 +47,13 @@ public final class Retention {
     int onVolume = (partitions + storage.volumes() - 1) / storage.volumes();
     long share =
         Quantity.of(storage.size()).mebibytes() * 8 / 10 / Math.max(MIN_PARTITIONS, onVolume);
-    // Kafka never deletes the active segment, so its default segment size is too large for a small
-    // volume.
+    // Reduce the segment size on a small volume, because Kafka never deletes the active segment.
     boolean isWritten = config.written().containsKey(SEGMENT);
     long written = isWritten ? config.longValue(SEGMENT) / MEBI : 0;
     long ofKafka = Long.parseLong(config.catalogue().defaultOf(SEGMENT)) / MEBI;
     long least = Math.max(MIN_SEGMENT, config.longValue("message.max.bytes") / MEBI + 1);
     long segment = written > 0 ? written : Math.min(ofKafka, Math.max(least, share / 4));
-    // A partition can exceed its retention limit by one segment.
+    // Leave room for one segment, because a partition can exceed its retention limit by that much.
     long kept = Math.max(1, Math.max(share - segment, share / 4));
     options.put(BYTES, Long.toString(kept * MEBI));
     if (segment < ofKafka && !isWritten) {

@@ -27,7 +27,7 @@ public record Security(
    * @param name the issuer's name
    */
   public record Issuer(String group, String kind, String name) {
-    /** Returns whether the issuer signs only in its own namespace. */
+    /** Returns whether the issuer can only issue certificates in its own namespace. */
     public boolean isNamespaced() {
       return !kind.contains("Cluster");
     }
@@ -44,7 +44,7 @@ public record Security(
         && (listener.authentication() == Authentication.OAUTH || listener.requiresPassword());
   }
 
-  /** Returns whether there are users with passwords. */
+  /** Returns whether any user authenticates with a password. */
   public boolean hasPasswords() {
     return authentication == Authentication.SCRAM_SHA_512 && !users.isEmpty();
   }

@@ -20,7 +20,7 @@ public final class SecurityOptions {
   private static final String PROVIDER = "tls";
   private static final String PATHS = PROVIDERS + "." + PROVIDER + ".param.allowed.paths";
 
-  /** The authorizer of KRaft (KIP-801). */
+  /** The class name of KRaft's built-in authorizer (KIP-801). */
   private static final String AUTHORIZER =
       "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
@@ -45,8 +45,9 @@ public final class SecurityOptions {
 
   /**
    * Returns the properties that make Kafka reload its certificates for each new connection. They
-   * are passed on the command line because the properties file is also read by Kafka's tools and by
-   * pods with older defaults, which cannot load the class.
+   * are passed on the command line, because the properties file is also read by Kafka's tools and
+   * by pods with older defaults, and neither can load the SSL engine factory that does the
+   * reloading.
    *
    * @param own the listeners that have their own certificate
    */

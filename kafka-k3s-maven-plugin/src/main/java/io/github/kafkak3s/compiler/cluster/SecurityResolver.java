@@ -47,8 +47,8 @@ final class SecurityResolver {
   private static final String SEPARATORS = ".-_";
 
   /**
-   * A common mistake for "all names". ACL patterns are not regular expressions, so this matches
-   * names that start with a dot.
+   * A pattern that users often write by mistake to match all names. ACL patterns are not regular
+   * expressions, so it only matches names that start with a dot.
    */
   private static final String REGULAR_EXPRESSION = ".*";
 
@@ -102,7 +102,10 @@ final class SecurityResolver {
     return spec.find(KafkaSpec.TLS).flatMap(tls -> resolveSecurity(tls, oauth, users));
   }
 
-  /** Resolves the OAuth provider, and reports it if it is missing, incomplete or unused. */
+  /**
+   * Resolves the OAuth provider. Reports a finding if the {@code oauth} section is missing,
+   * incomplete or unused.
+   */
   private Optional<OAuth> resolveOAuth() {
     Optional<Located<Authentication>> wanted = Stream.concat(
             spec.value(KafkaSpec.LISTENERS).values().stream()
@@ -199,8 +202,8 @@ final class SecurityResolver {
   }
 
   /**
-   * Reports a user's namespace if it is missing from {@code networkPolicy.clients}, which blocks
-   * all unlisted namespaces.
+   * Reports a finding if a user's namespace is absent from {@code networkPolicy.clients}, because
+   * the NetworkPolicy blocks all unlisted namespaces.
    */
   private void rejectBlockedNamespace(Located<String> namespace) {
     spec.value(KafkaSpec.NETWORK_POLICY)
@@ -295,9 +298,10 @@ final class SecurityResolver {
   }
 
   /**
-   * Reports Kafka Streams and Kafka Connect users that cannot create their topics. A user that
-   * reads and writes topics prefixed with its group name is assumed to be a Streams application.
-   * Connect creates the topics of source connectors.
+   * Reports Kafka Streams and Kafka Connect users that lack the permission to create their topics.
+   * A user that reads and writes topics prefixed with its group name is assumed to be a Streams
+   * application. A Connect user needs the permission for the topics that its source connectors
+   * write to.
    */
   private void checkCreation(String name, UserSpec user) {
     boolean mayCreate = user.find(UserSpec.STREAMS).isPresent()
@@ -365,9 +369,9 @@ final class SecurityResolver {
   }
 
   /**
-   * Reports ACLs on undeclared topics, which are typos or belong to another team. A prefix can
-   * match topics that an application such as Kafka Streams creates, so it is only reported if it
-   * resembles a declared topic.
+   * Reports ACLs that refer to undeclared topics. Such a name is either a typo or a topic of
+   * another team. A prefix pattern may match topics that an application such as Kafka Streams
+   * creates at runtime, so it is only reported if it resembles a declared topic.
    */
   private void checkTopics(List<Located<String>> patterns) {
     for (Located<String> pattern : patterns) {

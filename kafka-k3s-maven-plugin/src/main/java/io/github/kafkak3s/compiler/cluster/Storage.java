@@ -31,12 +31,14 @@ public record Storage(String size, String storageClass, int volumes, String dire
         : IntStream.range(0, volumes).mapToObj(i -> "data-" + i).toList();
   }
 
-  /** Returns the mount path of a PVC. */
   public static String mountPath(String claimName) {
     return ROOT + claimName;
   }
 
-  /** Returns the log directories of a node, one on each volume; the first has the metadata log. */
+  /**
+   * Returns the log directories of a Kafka node, one on each volume. The first directory holds the
+   * metadata log.
+   */
   public List<String> logDirectories(String nodeId) {
     String below = directory.equals(".") ? "" : "/" + directory.replace("<id>", nodeId);
     return claimNames().stream().map(claim -> mountPath(claim) + below).toList();

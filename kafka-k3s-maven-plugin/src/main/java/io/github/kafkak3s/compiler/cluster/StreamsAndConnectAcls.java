@@ -51,11 +51,12 @@ final class StreamsAndConnectAcls {
   }
 
   /**
-   * Returns the ACLs that a dedicated MirrorMaker 2 needs in its target cluster, if it keeps its
-   * offset syncs there.
+   * Returns the ACLs that a dedicated MirrorMaker 2 needs in its target cluster, assuming that it
+   * stores its offset syncs there.
    *
    * @param source the alias of the source cluster
-   * @param topics the copied topics, which it must be allowed to read to commit group offsets
+   * @param topics the mirrored topics; MirrorMaker needs read access to them in order to commit
+   *     consumer group offsets
    */
   static List<Permission> ofMirrorMaker(String source, List<String> topics) {
     List<String> internal = new ArrayList<>();
@@ -74,7 +75,6 @@ final class StreamsAndConnectAcls {
     return permissions;
   }
 
-  /** Returns the internal topics of a Kafka Connect cluster. */
   static List<String> connectTopics(String groupId) {
     return List.of(groupId + "-configs", groupId + "-offsets", groupId + "-status");
   }

@@ -129,7 +129,7 @@ final class TopicResolver {
     OptionStatus status = catalogue.status(OptionKind.TOPIC, name, Map.of());
     if (status.status() != OptionStatus.Status.KNOWN
         && status.status() != OptionStatus.Status.OUTSIDE) {
-      // Topic-level durations only exist in milliseconds.
+      // Suggest the millisecond property, because topics have no properties in hours or minutes.
       String help = name.matches("log\\..*\\.(hours|minutes)")
           ? catalogue
                   .status(OptionKind.TOPIC, name.replaceFirst("[a-z]+$", "ms"), Map.of())

@@ -11,8 +11,9 @@ import java.util.Optional;
  * @param name the user name in Kafka
  * @param isAbsent whether the user is to be deleted; it then has no permissions or quotas
  * @param permissions the user's ACLs, in order and without duplicates
- * @param quotas the user's quotas, sorted by their Kafka names
- * @param namespace another namespace that needs a copy of the user's Secret
+ * @param quotas the user's quotas, sorted by their names in Kafka
+ * @param namespace the namespace of the user's application, if it needs its own copy of the user's
+ *     Secret
  */
 public record User(
     String name,
@@ -23,15 +24,15 @@ public record User(
   /**
    * An ACL entry, using Kafka's names for operations and resources.
    *
-   * @param isDenied whether it denies the operation rather than allowing it
-   * @param operation such as {@code read}
-   * @param resource such as {@code topic} or {@code transactional-id}
-   * @param pattern a resource name, a prefix ending in {@code *}, or {@code *} for all
-   * @param host the client's IP address; {@code *} for any
+   * @param isDenied whether the entry denies the operation rather than allowing it
+   * @param operation the operation, such as {@code read}
+   * @param resource the resource type, such as {@code topic} or {@code transactional-id}
+   * @param pattern a resource name, a prefix ending in {@code *}, or {@code *} for all resources
+   * @param host the client's IP address, or {@code *} for any host
    */
   public record Permission(
       boolean isDenied, String operation, String resource, String pattern, String host) {
-    /** Allows an operation to clients on any host. */
+    /** Creates an entry that allows an operation from any host. */
     Permission(String operation, String resource, String pattern) {
       this(false, operation, resource, pattern, "*");
     }

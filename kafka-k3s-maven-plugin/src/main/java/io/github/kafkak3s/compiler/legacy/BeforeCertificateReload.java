@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Undoes defaults version 7. In earlier versions, Kafka reads the ConfigMap directly instead of a
- * per-pod copy, and loads its certificate only at startup. Certificates therefore last ten years
- * and are renewed after five, so that the restarts of routine upgrades load the renewed
- * certificate.
+ * Undoes defaults version 7. In earlier versions, Kafka reads its config directly from the
+ * ConfigMap instead of from a per-pod copy, and loads its certificate only at startup. Certificates
+ * are therefore valid for ten years and renewed after five, which leaves enough time for a routine
+ * restart to load the renewed certificate.
  */
 record BeforeCertificateReload(Cluster cluster) implements Downgrade {
-  /** Fills in a format script template without the steps that copy the config. */
+  /** Fills in a format script template, omitting the steps that copy Kafka's config file. */
   static String scriptWithoutCopy(String template, Cluster cluster, Pool pool) {
     return FormatScript.fillPlaceholders(
         template.replace("@restarted@", "").replace("@exec@", "exec "), cluster, pool);

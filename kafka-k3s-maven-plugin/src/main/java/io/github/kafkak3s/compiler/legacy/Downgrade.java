@@ -17,10 +17,8 @@ import java.util.function.UnaryOperator;
 
 /** Undoes one change of the generated output, by modifying rendered objects in place. */
 interface Downgrade {
-  /** Modifies the StatefulSet of a pool. */
   default void downgradeStatefulSet(StatefulSet set, Pool pool) {}
 
-  /** Modifies the ConfigMap of a pool. */
   default void downgradeConfigMap(ConfigMap map, Pool pool) {}
 
   /** Modifies an object that does not belong to a pool. */
@@ -64,7 +62,6 @@ interface Downgrade {
         .setAdditionalProperty("spec", GenericObject.parseSpec(yaml));
   }
 
-  /** Returns the text of a classpath resource in this package. */
   static String readResource(String name) {
     return Resources.readText(Downgrade.class, name);
   }

@@ -20,8 +20,8 @@ import java.util.List;
  */
 record ReadinessScript(Cluster cluster) implements Downgrade {
   /**
-   * The non-heap memory that the script needs, in MiB: 150 for the broker and 90 for the tool, both
-   * measured. With less, the container may be OOMKilled.
+   * The non-heap memory that a pod needs in order to run the script, in MiB. The broker was
+   * measured at 150 MiB and the tool at 90 MiB. With less memory, the container may be OOMKilled.
    */
   private static final int MIN_NON_HEAP_MEBIBYTES = 256;
 
@@ -37,7 +37,8 @@ record ReadinessScript(Cluster cluster) implements Downgrade {
   static Probe renderProbe() {
     Probe probe = new Probe();
     probe.setExec(new ExecAction(List.of("/bin/sh", MountPaths.configFilePath(InSyncScript.KEY))));
-    // On timeout the kubelet kills only the shell, so the tool must time out first.
+    // Give the probe a longer timeout than the tool, because when the probe times out, the kubelet
+    // kills only the shell and not the tool.
     return Probes.applyTimings(probe, 10, TOOL_SECONDS + 10, 3);
   }
 

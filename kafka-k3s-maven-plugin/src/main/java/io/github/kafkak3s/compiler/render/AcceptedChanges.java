@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotation that lists accepted breaking changes by rule id, oldest first: {@code KK9505
- * KK9501}. A commit accepts only the ids that it appends, so reviewers see them in the diff and a
- * revert accepts nothing.
+ * The annotation that lists the accepted breaking changes by rule id, oldest first, such as {@code
+ * KK9505 KK9501}. Only the ids that a commit appends count as accepted by that commit. Reviewers
+ * therefore see them in the diff, and reverting a commit does not accept anything.
  */
 public final class AcceptedChanges {
   private static final String KEY = "kafka-k3s/accepted";
@@ -45,7 +45,10 @@ public final class AcceptedChanges {
     }
   }
 
-  /** Returns the longest list of accepted rule ids in a manifest's text, or an empty string. */
+  /**
+   * Returns the accepted rule ids in a manifest's text, or an empty string. If the annotation
+   * occurs more than once, the longest value is returned.
+   */
   public static String read(String text) {
     String longest = "";
     Matcher line = LINE.matcher(text);

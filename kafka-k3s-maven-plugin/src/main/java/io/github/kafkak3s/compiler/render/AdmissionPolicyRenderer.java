@@ -48,8 +48,8 @@ public final class AdmissionPolicyRenderer {
   static final Set<String> PRUNED_LAST = Set.of("PodDisruptionBudget", "Service", "StatefulSet");
 
   /**
-   * The name of the admission policy variable that lists the breaking changes accepted as of the
-   * commit that generated the policy.
+   * The name of the admission policy variable that lists all breaking changes that had been
+   * accepted when the policy was generated.
    */
   private static final String ACCEPTED = "acceptedHere";
 
@@ -60,13 +60,11 @@ public final class AdmissionPolicyRenderer {
         API, POLICY, renderMetadata(cluster), GenericObject.parseSpec(renderSpecYaml(cluster)));
   }
 
-  /** Returns the spec of the policy as YAML. */
   public static String renderSpecYaml(Cluster cluster) {
     return fillPlaceholders(
         Resources.readText(AdmissionPolicyRenderer.class, "admission-policy.yaml"), cluster);
   }
 
-  /** Replaces the placeholders in a policy template. */
   public static String fillPlaceholders(String template, Cluster cluster) {
     return template
         .replace("@cluster@", cluster.name())
@@ -89,7 +87,6 @@ public final class AdmissionPolicyRenderer {
         Map.of("policyName", name(cluster), "validationActions", List.of("Deny")));
   }
 
-  /** Returns whether the policy checks updates to this object. */
   static boolean isCheckedByPolicy(Map<String, Object> object) {
     return YamlTrees.valueAt(object, "metadata", "annotations", PODS) != null;
   }
@@ -113,7 +110,10 @@ public final class AdmissionPolicyRenderer {
     return cluster.pools().stream().anyMatch(pool -> pool.configMapName().equals(name));
   }
 
-  /** Writes the accepted changes into the policy, so that it allows an accepted pool deletion. */
+  /**
+   * Writes the accepted breaking changes into the admission policy, so that the policy allows
+   * deleting a pool once that change has been accepted.
+   */
   static void recordAcceptedChanges(Map<String, Object> policy, String accepted) {
     if (POLICY.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
@@ -156,7 +156,9 @@ public final class AdmissionPolicyRenderer {
         .collect(Collectors.joining("|", "^(", ")-[0-9]+$"));
   }
 
-  /** Returns the objects that pods need to start and to find each other. */
+  /**
+   * Returns a quoted list of the objects that pods need in order to start and to find each other.
+   */
   private static String requiredObjects(Cluster cluster) {
     List<String> needed = new ArrayList<>();
     for (Pool pool : cluster.pools()) {

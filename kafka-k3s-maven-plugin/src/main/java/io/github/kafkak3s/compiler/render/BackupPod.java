@@ -21,7 +21,8 @@ import java.util.Map;
 
 /**
  * Builds a pod that runs {@code backup.jar} in the Kafka image. An init container copies the restic
- * binary from its own image, so that one process controls every step and always cleans up.
+ * binary from the restic image into the pod, so that a single process controls every step and can
+ * always clean up.
  */
 final class BackupPod {
   private static final String TOOLS = "/opt/kafka-k3s";
@@ -44,8 +45,8 @@ final class BackupPod {
   /**
    * Creates a builder for a backup, prune or restore pod.
    *
-   * @param command the first argument of the program, and the name of its container
-   * @param settings the name of a ConfigMap of {@link BackupSettings}
+   * @param command the command for {@code backup.jar}, which is also used as the container name
+   * @param settings the name of the ConfigMap that holds the {@link BackupSettings}
    */
   BackupPod(Cluster cluster, Backup backup, String command, String settings) {
     this.cluster = cluster;
@@ -131,7 +132,7 @@ final class BackupPod {
         "KAFKA_JVM_PERFORMANCE_OPTS=-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
         "CLASSPATH=" + MountPaths.PROGRAM + "/" + Program.BACKUP.fileName(),
         "RESTIC_CACHE_DIR=" + MountPaths.TMP + "/restic",
-        // The memory use of restic grows with the number of threads.
+        // Limit restic to two threads, because its memory use grows with the number of threads.
         "GOMAXPROCS=2",
         cluster.image().kind().toolPath("kafka-run-class"),
         "io.github.kafkak3s.backup.Main"));

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Renders a CronJob that backs up each broker, a CronJob that prunes the repository, the alert, and
- * the Job that restores.
+ * Renders the objects for backup and restore: a backup CronJob for each broker, a CronJob that
+ * prunes the repository, the alerting rules and the restore Job.
  *
  * <p>Jobs that mount a broker's PVC are deleted soon after they finish, because even a finished pod
  * blocks the deletion of its PVC.
@@ -29,8 +29,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int RESTORE_TTL_SECONDS = 300;
 
   /**
-   * The deadline of a backup Job. It limits how long a stuck backup keeps deleted segments on the
-   * disk.
+   * The deadline of a backup Job. It limits how long the hard links of a stuck backup can keep
+   * deleted segments on the disk.
    */
   private static final long DEADLINE_SECONDS = Duration.ofHours(12).toSeconds();
 
@@ -38,11 +38,11 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final int NEEDS_USER = 2;
 
   /**
-   * Renders all objects.
+   * Renders all backup and restore objects.
    *
-   * @param add adds an object to the bundle
-   * @param addWithHashedName adds an object under a name that changes with its content, and returns
-   *     that name
+   * @param add a callback that adds an object to the bundle
+   * @param addWithHashedName a callback that adds an object under a name that includes a hash of
+   *     its content, and returns that name
    */
   void render(Consumer<HasMetadata> add, Function<HasMetadata, String> addWithHashedName) {
     BackupSettings settings = new BackupSettings(cluster, backup);
@@ -68,8 +68,8 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   }
 
   /**
-   * Renders a broker's backup CronJob. The brokers' schedules are staggered, so that most of a
-   * broker's segments are already in the repository when its backup runs.
+   * Renders a broker's backup CronJob. The brokers' schedules are staggered, so that by the time a
+   * broker is backed up, other brokers have already uploaded most of the same data.
    */
   private HasMetadata renderBackupCronJob(ClusterNode broker, Duration interval, String settings) {
     long minutes = interval.toMinutes();

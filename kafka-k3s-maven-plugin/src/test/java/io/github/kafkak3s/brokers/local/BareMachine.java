@@ -46,7 +46,10 @@ public final class BareMachine implements AutoCloseable {
     this.hosts = machine.hosts;
   }
 
-  /** Returns a view of this environment that uses another Kafka release and shares its lifetime. */
+  /**
+   * Returns a view of this environment that runs another Kafka release. The view is valid until
+   * this environment is closed.
+   */
   public BareMachine withRelease(String release) throws IOException {
     return new BareMachine(release, this);
   }
@@ -71,7 +74,6 @@ public final class BareMachine implements AutoCloseable {
     }
   }
 
-  /** Returns the working directory. */
   public Path directory() {
     return directory.path();
   }

@@ -62,10 +62,11 @@ class FormatScriptTest {
     }
 
     /**
-     * Prepares the script.
+     * Prepares the format script for a pod.
      *
-     * @param tool the shell stub for {@code kafka-storage}
-     * @param program the shell stub for the check that queries the other controllers
+     * @param tool the shell code that replaces {@code kafka-storage}
+     * @param program the shell code that replaces the empty-disk check, which queries the other
+     *     controllers
      */
     Init(Shell shell, String caseName, String release, String pod, String tool, String program)
         throws IOException {

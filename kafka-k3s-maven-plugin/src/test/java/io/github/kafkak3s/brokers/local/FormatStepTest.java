@@ -26,7 +26,8 @@ class FormatStepTest {
   Path directory;
 
   /**
-   * Prepares a cluster with the given format policy, in a path that contains a space and a quote.
+   * Prepares a cluster with the given format policy. The path of its run directory contains spaces
+   * and a quote, to test escaping.
    */
   private LocalCluster prepareClusterWithPolicy(String policy) throws Exception {
     ManifestModel bundle = LocalBundles.loadWithChange(

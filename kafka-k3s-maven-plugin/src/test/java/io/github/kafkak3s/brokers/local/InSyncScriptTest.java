@@ -49,7 +49,7 @@ class InSyncScriptTest {
     return Stream.of(Shell.dash(), Shell.busybox(), bash).flatMap(Optional::stream);
   }
 
-  /** A pod whose Kafka node ID differs from its ordinal. */
+  /** A simulated pod whose Kafka node ID (2) differs from its ordinal (0). */
   private final class Pod {
     private final Shell shell;
     private final Path place = Files.createTempDirectory(directory, "a pod ");
@@ -71,7 +71,7 @@ class InSyncScriptTest {
       stubTool("echo 'Error while executing topic command : no topics are known'; exit 1");
     }
 
-    /** Adds replicas of three partitions across two disks. */
+    /** Creates the directories of three partition replicas, spread over two disks. */
     Pod withReplicas() throws IOException {
       for (String replica : List.of("data-0/a-0", "data-1/b-3", "data-1/__consumer_offsets-49")) {
         Files.createDirectories(place.resolve(replica));

@@ -52,7 +52,10 @@ public final class LocalBundles {
     }
   }
 
-  /** Writes a hand-written bundle to a directory with one text replaced, and loads its model. */
+  /**
+   * Writes a hand-written bundle to a directory, replacing {@code text} with {@code replacement},
+   * and loads its model.
+   */
   public static ManifestModel loadHandWritten(
       String name, Path directory, String text, String replacement) throws IOException {
     return loadWithChange(

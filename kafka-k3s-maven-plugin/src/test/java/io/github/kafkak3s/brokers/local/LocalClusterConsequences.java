@@ -67,8 +67,9 @@ class LocalClusterConsequences {
   }
 
   /**
-   * Expects exit code 143 for SIGTERM. If the signal arrives during startup, the shutdown hook in
-   * {@code kafka.Kafka} may fail and halt with exit code 1 instead.
+   * Asserts that the pod exited with code 143, the code for SIGTERM. If the signal arrived during
+   * startup, the shutdown hook in {@code kafka.Kafka} may have failed, in which case code 1 is
+   * expected.
    */
   private static void assertCleanShutdown(LocalPod pod) throws Exception {
     String log = Files.readString(pod.log());

@@ -43,7 +43,7 @@ class LoopbackTest {
     for (int port : List.of(9092, 9093, 19092, 29092, 29093)) {
       Optional<ServerSocket> container = Loopback.tryBind("0.0.0.0", port);
       if (container.isEmpty()) {
-        // Another process on this machine already uses the port.
+        // Skip this port, because another process on this machine already uses it.
         continue;
       }
       Loopback.claim(1).close();

@@ -155,7 +155,8 @@ class OwnPortsTest {
                   LocalException.class, () -> prepare(directory, "smallest", "127.0.0.1", port))
               .getMessage());
     }
-    // The ports are reserved even though the brokers have not started.
+    // A second cluster must not get the same ports, even though the brokers of the first cluster
+    // have not started yet.
     try (LocalCluster first = prepare(directory, "smallest", "127.0.0.1", port)) {
       assertEquals(3, first.pods().size());
       assertEquals(

@@ -24,7 +24,8 @@ class ReloadedCertificateTest {
   Path directory;
 
   /**
-   * Returns the oldest and newest release, or the releases in {@code -Dkafka-k3s.lab=3.9.2,4.0.2}.
+   * Returns the oldest and newest Kafka release, unless releases are selected with a property such
+   * as {@code -Dkafka-k3s.lab=3.9.2,4.0.2}.
    */
   static Stream<String> releases() {
     List<String> all = LabBundles.RELEASES;

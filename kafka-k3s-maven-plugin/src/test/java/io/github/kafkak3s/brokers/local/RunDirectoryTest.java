@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that only directories with this plugin's marker file are emptied. */
 class RunDirectoryTest {
-  /** An owner line with a PID that is too large to exist on any system. */
+  /**
+   * A line for the marker file that names a dead owner: its PID is too large to exist on any
+   * system.
+   */
   private static final String GONE = "owner 999999999 1";
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";

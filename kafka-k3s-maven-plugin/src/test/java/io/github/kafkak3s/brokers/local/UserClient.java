@@ -28,7 +28,6 @@ public record UserClient(Properties options) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** Creates a client from a properties file. */
   public static UserClient of(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {

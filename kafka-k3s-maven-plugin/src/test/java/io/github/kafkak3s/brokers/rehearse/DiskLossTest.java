@@ -47,7 +47,7 @@ class DiskLossTest {
             + " are lost",
         result.summary());
     Prediction claim = fake.context.predictions().get(0);
-    // The model predicts that the empty disks get formatted.
+    // The model predicts data loss, because the empty disks get formatted.
     assertEquals(Optional.of(false), claim.model());
     assertEquals(Optional.of(false), claim.observed());
     int third = indexOf("kafka-2 starts");

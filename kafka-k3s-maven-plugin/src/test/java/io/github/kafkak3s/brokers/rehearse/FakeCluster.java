@@ -78,12 +78,10 @@ final class FakeCluster {
         });
   }
 
-  /** Schedules a task to run after a delay. */
   void scheduleAfter(long ms, Runnable task) {
     agenda.computeIfAbsent(now + ms, each -> new ArrayList<>()).add(task);
   }
 
-  /** Schedules a task to run periodically. */
   void scheduleEvery(long ms, Runnable task) {
     scheduleAfter(ms, () -> {
       task.run();
@@ -92,8 +90,8 @@ final class FakeCluster {
   }
 
   /**
-   * Stubs the response to a client request. Return null to leave the request pending, or throw
-   * {@code IllegalStateException} to fail it.
+   * Stubs the response to a client request. The function may return null to leave the request
+   * pending, or throw {@code IllegalStateException} to fail it.
    */
   void stubResponse(String verb, Function<List<String>, List<List<String>>> answer) {
     answers.put(verb, answer);

@@ -68,7 +68,7 @@ public final class LiveTraffic implements AutoCloseable {
   }
 
   /**
-   * Waits up to {@code most} ms until all replicas are in sync and all controllers have caught up.
+   * Waits until all replicas are in sync and all controllers have caught up. The timeout is in ms.
    */
   public void awaitSettled(long most) throws InterruptedException {
     long now = clock.now();

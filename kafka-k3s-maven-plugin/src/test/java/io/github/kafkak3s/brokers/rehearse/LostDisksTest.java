@@ -75,7 +75,7 @@ class LostDisksTest {
     assertEquals(Optional.of("durability: 1 node failure"), claims.get(0).guarantee());
     assertEquals(Optional.of(true), claims.get(0).model());
     assertEquals(Optional.of(true), claims.get(0).observed());
-    // Losing one more disk would destroy the cluster.
+    // Losing all three disks would destroy the cluster, so this case is predicted but not observed.
     assertEquals("kafka-0, kafka-1 and kafka-2 lose their disks", claims.get(1).event());
     assertEquals(Optional.empty(), claims.get(1).guarantee());
     assertEquals(Optional.of(false), claims.get(1).model());

@@ -17,7 +17,8 @@ class RecordLedgerTest {
     ledger.sent("a-0", 1, 1_000);
     ledger.sent("a-0", 2, 1_500);
     ledger.acknowledged("a-0", 1, 1_000, 4_000);
-    // This record's gap starts at the previous acknowledgement, not at its send time.
+    // The wait for this record is measured from the previous acknowledgement, not from its send
+    // time, so it does not extend the longest gap.
     ledger.acknowledged("a-0", 2, 1_500, 4_001);
     assertEquals(new RecordLedger.Gap("a-0", 1_000, 4_000), ledger.takeLongestGap(9_000));
     assertEquals(0, ledger.takeLongestGap(9_000).length());

@@ -42,7 +42,8 @@ class RehearsalConsequences {
   Path directory;
 
   /**
-   * Returns a case's bundle with {@code from, to} replacements applied. Each old text must occur.
+   * Returns the bundle of a test case with text replacements applied. The edits alternate between
+   * old and new text, and each old text must occur in the bundle.
    */
   private static ManifestModel editedBundle(String name, String release, String... edits)
       throws Exception {
@@ -60,7 +61,8 @@ class RehearsalConsequences {
   }
 
   /**
-   * Returns a case's bundle with {@code bootstrap=false}, as it is after the cluster has formed.
+   * Returns the bundle of a test case with {@code bootstrap=false}, the setting for a cluster that
+   * has already formed.
    */
   private static ManifestModel bundleWithBootstrapDisabled(String name, String release)
       throws Exception {
@@ -226,7 +228,8 @@ class RehearsalConsequences {
     Rehearsal rehearsal =
         rehearse(editedBundle("dedicated-3-3", release), release, RehearsalSettings.DEFAULT_STEPS);
     assertHolds(rehearsal);
-    // The two controllers that are killed depend on which controller is the leader.
+    // Accept any controller names, because which two controllers are killed depends on the current
+    // leader.
     assertTrue(
         rehearsal.claims().stream()
             .anyMatch(claim -> claim.promise() == Promise.CONTROL
@@ -234,7 +237,8 @@ class RehearsalConsequences {
                 && claim.model().equals(Optional.of(false))
                 && claim.observed().equals(Optional.of(false))),
         () -> describe(rehearsal));
-    // Each zone's brokers are a separate workload, and all workloads update in parallel.
+    // The update stops writes, because each zone's brokers are a separate workload and all
+    // workloads are updated in parallel.
     assertStops(rehearsal, Promise.WRITES, "an update of all workloads at once");
   }
 

@@ -129,7 +129,8 @@ class RollingRestartTest {
   @Test
   void failsImplicitGuaranteeWhenWritesStop() throws Exception {
     start("smallest");
-    // The partition's only replica is on kafka-1.
+    // Simulate a partition whose only replica is on kafka-1: traffic succeeds only while that pod
+    // is ready.
     fake.scheduleEvery(100, () -> {
       if (fake.pod("kafka-1").state() == State.READY) {
         fake.simulateTraffic("drill-0");

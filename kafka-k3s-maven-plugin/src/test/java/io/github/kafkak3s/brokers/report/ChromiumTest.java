@@ -80,7 +80,8 @@ class ChromiumTest {
 
   @Test
   void positionsTimelineSpansWithoutConsoleErrors() throws Exception {
-    // The span covers 24.4 s to 34.1 s of 94.86 s; the style sheet computes its position.
+    // Measure the span from 24.4 s to 34.1 s on the 94.86 s timeline in a browser, because its
+    // position is computed by the style sheet.
     String page = RehearsalPage.write(Rehearsals.failedRehearsal())
         .replace("default-src 'none'", "script-src 'unsafe-inline'")
         .replace("</body>", """

@@ -75,7 +75,7 @@ class RehearsalReportsTest {
     for (String name : List.of("holds", "broken", "unformed", "unfinished")) {
       all.putAll(renderReports(name, all().get(name)));
     }
-    // RehearsalPageTest covers the HTML report.
+    // Skip the HTML report, which RehearsalPageTest covers.
     all.keySet().removeIf(name -> name.endsWith(".html"));
     all.replaceAll((name, text) -> name.endsWith(".json") ? truncateLatencies(text) : text);
     SortedMap<String, String> broken = new TreeMap<>(all.subMap("broken", "broken~"));
@@ -104,7 +104,7 @@ class RehearsalReportsTest {
   Stream<DynamicTest> jsonMatchesSchema() throws IOException {
     Schema schema = schema();
     return all().entrySet().stream()
-        .filter(each -> !each.getKey().equals("nasty")) // Invalid by schema: negative times.
+        .filter(each -> !each.getKey().equals("nasty")) // Its negative times violate the schema.
         .map(each -> dynamicTest(each.getKey(), () -> {
           String text = RehearsalJson.write(each.getValue());
           assertEquals(List.of(), schema.validate(text, InputFormat.JSON));

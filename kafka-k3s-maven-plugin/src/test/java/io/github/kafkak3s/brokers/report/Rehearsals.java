@@ -455,8 +455,9 @@ public final class Rehearsals {
   }
 
   /**
-   * Parses outages like {@code S100-200-300}: S (stopped) or K (killed), then the stop, start and
-   * ready times.
+   * Adds a pod's state spans for a space-separated list of outages such as {@code S100-200-300}.
+   * Each outage starts with S (stopped) or K (killed), followed by the times at which the pod went
+   * down, restarted and became ready.
    */
   private static void addPodSpans(List<Span> spans, String pod, long formed, String absences) {
     spans.add(new Span(pod, 0, formed, "starting"));

@@ -60,8 +60,8 @@ class CompanionsConsequences {
   /** An ACL from the provisioner's state file. */
   private record Acl(String operation, String resource, String pattern) {
     /**
-     * Returns the kafka.yaml entry of the test user with the given number. The user has the given
-     * fields and a rule that denies this ACL.
+     * Returns the kafka.yaml entry for the test user with the given number. The entry has the given
+     * fields, plus a deny rule for the operation that this ACL allows.
      */
     String userYamlDenyingThisAcl(String spec, int number) {
       String name = pattern.replace("app0", "app" + number);
@@ -75,7 +75,6 @@ class CompanionsConsequences {
 
   /** An application that connects as a given Kafka user. */
   private interface Program {
-    /** Starts the application. */
     Process start(EmittedCluster cluster, String user) throws Exception;
 
     /** Gives the application some input and returns whether it has produced output. */
@@ -235,8 +234,8 @@ class CompanionsConsequences {
   }
 
   /**
-   * Runs an application until it works or, if an operation is given, until that operation is
-   * denied.
+   * Runs an application until it produces output. If an operation is given, runs the application
+   * until the broker denies that operation instead.
    */
   private void runUntilWorkingOrDenied(
       EmittedCluster cluster, Program program, String user, String operation) throws Exception {

@@ -120,7 +120,8 @@ class MigrationConsequences {
       List<String> copied = runClient(fresh, "kafka-user-audit", "consume", "audit");
       assertEquals(committed, new TreeSet<>(copied));
       assertEquals(committed, billed);
-      // The group continues exactly where it stopped: it reads the new records and no others.
+      // The group must continue exactly where it stopped, so it must read the new records and no
+      // others.
       Set<String> added = new TreeSet<>(runClient(fresh, "kafka-user-audit", "produce", "after"));
       assertEquals(
           added, new TreeSet<>(runClient(fresh, "kafka-user-billing", "consume", "billing")));
@@ -174,7 +175,7 @@ class MigrationConsequences {
     return mirror.log();
   }
 
-  /** Repeats a command until its output is the expected one. */
+  /** Repeats a command until its output satisfies the predicate. */
   private void awaitCommandOutput(String command, Predicate<String> expected) throws Exception {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
     for (String output = run(command); !expected.test(output); output = run(command)) {

@@ -24,8 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Runs the MirrorMaker Deployment of docs/migrating.md as local processes. Only absolute paths and
- * the JMX port are changed, and small scripts stand in for those in {@code /opt/kafka/bin}.
+ * Runs the MirrorMaker Deployment from docs/migrating.md as local processes. Only absolute paths
+ * and the JMX port are changed, and small stub scripts replace the scripts in {@code
+ * /opt/kafka/bin}.
  */
 final class MirrorPod {
   private static final Map<String, String> TOOLS = Map.of(
@@ -74,7 +75,11 @@ final class MirrorPod {
     }
   }
 
-  /** Mounts the volumes and starts the container, given the client config in each Secret. */
+  /**
+   * Writes the files of the mounted volumes and starts the container.
+   *
+   * @param secrets the client config file to use for each Secret, by Secret name
+   */
   void start(Map<String, Path> secrets) throws IOException {
     for (Container.Mount mount : container.mounts()) {
       var volume = deployment.volume(mount.volume()).orElseThrow();
@@ -103,7 +108,6 @@ final class MirrorPod {
     return process.isAlive();
   }
 
-  /** Returns whether the readiness probe passes. */
   boolean isReady() throws IOException, InterruptedException {
     List<String> probe = container.node().textsAt("readinessProbe", "exec", "command");
     return launch(probe, root.resolve("probe.log")).waitFor() == 0;

@@ -17,7 +17,7 @@ class RetentionTest {
   @ParameterizedTest
   @CsvSource({
     "10Gi, 1, 1, 1536, 512",
-    "10Gi, 3, 4, 1536, 512", // the four partitions are spread over three volumes
+    "10Gi, 3, 4, 1536, 512", // Four partitions spread over three volumes.
     "100Gi, 1, 1, 19456, 1024",
     "20Gi, 1, 6, 2048, 682",
     "1Gi, 1, 1, 140, 64",

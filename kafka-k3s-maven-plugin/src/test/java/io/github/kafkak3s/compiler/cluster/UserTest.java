@@ -24,7 +24,10 @@ class UserTest {
     assertEquals(secret, User.secretName("orders", user));
   }
 
-  /** Checks all user names of up to four characters, built from samples of each character class. */
+  /**
+   * Tests all user names of up to four characters that can be built from a sample of lower-case
+   * letters, upper-case letters, digits and symbols.
+   */
   @Test
   void noTwoUsersShareASecret() {
     List<String> characters = List.of("a", "5", "f", "_", "-", ".", "A", "@");

@@ -51,7 +51,7 @@ final class Constraint {
     Class<?> type = validator.getClass();
     Object choice = KafkaDefinitions.field(type, validator, "validString");
     String choices = join(choices(choice));
-    boolean strict = // since 4.2, lists reject empty entries
+    boolean strict = // Since Kafka 4.2, list validators reject empty entries.
         List.of(type.getDeclaredFields()).stream()
             .anyMatch(field -> field.getName().equals("isEmptyAllowed"));
     if (!strict) {
@@ -80,7 +80,7 @@ final class Constraint {
     return (min == null ? "" : min) + ".." + (max == null ? "" : max);
   }
 
-  /** Derives the accepted integer ranges of a custom validator by testing values one by one. */
+  /** Derives the integer ranges that a custom validator accepts by testing values one by one. */
   private static String probed(ConfigKey key) {
     if (key.type != ConfigDef.Type.INT && key.type != ConfigDef.Type.LONG) {
       throw new IllegalStateException(

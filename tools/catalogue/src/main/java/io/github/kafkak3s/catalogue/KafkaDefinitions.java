@@ -21,19 +21,21 @@ final class KafkaDefinitions {
     return (ConfigDef) field("org.apache.kafka.server.config.AbstractKafkaConfig", "CONFIG_DEF");
   }
 
-  /** Returns the topic config definition. */
   static ConfigDef topic() {
     return (ConfigDef)
         call("org.apache.kafka.storage.internals.log.LogConfig", "configDefCopy", null);
   }
 
-  /** Returns the group config definition; empty for Kafka 3.9, which lacks the class. */
+  /**
+   * Returns the group config definition, or empty for Kafka 3.9, which has no {@code GroupConfig}
+   * class.
+   */
   static Optional<ConfigDef> group() {
     String owner = "org.apache.kafka.coordinator.group.GroupConfig";
     if (!exists(owner)) {
       return Optional.empty();
     }
-    boolean asMethod = hasMethod(owner, "configDef"); // up to 4.2
+    boolean asMethod = hasMethod(owner, "configDef"); // The method exists up to Kafka 4.2.
     return Optional.of(
         (ConfigDef) (asMethod ? call(owner, "configDef", null) : field(owner, "CONFIG_DEF")));
   }

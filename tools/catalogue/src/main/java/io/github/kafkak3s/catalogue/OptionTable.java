@@ -20,7 +20,6 @@ final class OptionTable {
   private final SortedSet<Version> releases = new TreeSet<>();
   private final SortedMap<String, Set<Version>> definitions = new TreeMap<>();
 
-  /** Parses a table from its lines. */
   OptionTable(List<String> lines) {
     for (String release : lines.get(0).substring("# ".length()).split(" ")) {
       releases.add(Version.parse(release));
@@ -59,7 +58,6 @@ final class OptionTable {
     definitions.values().removeIf(Set::isEmpty);
   }
 
-  /** Returns the names of all config properties in the table. */
   Set<String> names() {
     return definitions.keySet().stream()
         .map(line -> line.split("\t")[1])

@@ -36,7 +36,8 @@ class ReleaseFactsTest {
   }
 
   /**
-   * Valid versions range from 3.3-IV3, which all releases accept, to the latest production version.
+   * Tests that the valid metadata versions range from 3.3-IV3, which all releases accept, to the
+   * latest production version.
    */
   @Test
   void acceptsOnlyProductionMetadataVersions() {
@@ -64,7 +65,10 @@ class ReleaseFactsTest {
     assertEquals(release.has(Threshold.ELIGIBLE_LEADERS), level > 0);
   }
 
-  /** Excludes kraft.version, which stays at 0 in clusters with static voters. */
+  /**
+   * Compares the default level of every feature except {@code kraft.version}, which stays at 0 in
+   * clusters with static voters.
+   */
   @Test
   void defaultFeatureLevelsMatchKafka() {
     SortedMap<String, Integer> levels = new TreeMap<>();
@@ -85,7 +89,8 @@ class ReleaseFactsTest {
   }
 
   /**
-   * The image's wrapper writes log4j2.yaml if this class exists, and log4j.properties otherwise.
+   * Detects the Log4j version from Kafka's {@code Log4jConfiguration} class. The Docker image
+   * writes log4j2.yaml if that class exists, and log4j.properties otherwise.
    */
   @Test
   void log4jVersionMatchesKafka() {

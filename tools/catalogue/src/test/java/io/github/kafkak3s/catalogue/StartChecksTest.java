@@ -47,8 +47,9 @@ class StartChecksTest {
       Long.MAX_VALUE);
 
   /**
-   * Excluded properties: the IDs have their own rules, KK3018 checks the lag time, and Kafka 4.0
-   * removed the offsets acks setting.
+   * The properties that this test skips. The two ID properties have their own rules, rule KK3018
+   * checks {@code replica.lag.time.max.ms}, and Kafka 4.0 removed {@code
+   * offsets.commit.required.acks}.
    */
   private static final Set<String> EXCLUDED = Set.of(
       "node.id", "broker.id", "replica.lag.time.max.ms", "offsets.commit.required.acks");

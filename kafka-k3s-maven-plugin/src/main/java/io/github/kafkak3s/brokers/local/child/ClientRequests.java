@@ -54,7 +54,7 @@ final class ClientRequests {
   /**
    * Handles a request and returns the result rows.
    *
-   * @param end the request's deadline
+   * @param end the request's deadline, in ms since the start of the rehearsal
    */
   List<List<Object>> handleRequest(String verb, List<String> arguments, long end) throws Exception {
     return switch (verb) {
@@ -175,8 +175,8 @@ final class ClientRequests {
   }
 
   /**
-   * A retriable exception that represents a temporary error for which Kafka does not throw a
-   * retriable exception itself.
+   * Signals a temporary error that should be retried, although Kafka does not report it as a {@link
+   * RetriableException}.
    */
   private static final class TemporaryFailure extends RetriableException {
     private static final long serialVersionUID = 1;
@@ -194,7 +194,8 @@ final class ClientRequests {
             .all()
             .get();
       } catch (ExecutionException e) {
-        // An earlier attempt may have created the topic even though its response was lost.
+        // Ignore TopicExistsException, because an earlier attempt may have created the topic even
+        // though its response was lost.
         if (!(e.getCause() instanceof TopicExistsException)) {
           throw e;
         }

@@ -128,7 +128,7 @@ final class ClientTraffic {
         while (!missing.isEmpty() && client.now() < asked + ROUND_MS) {
           for (ConsumerRecord<Long, Long> each : poll(consumer)) {
             if (missing.remove(partition(each))) {
-              // Read each partition only once per round.
+              // Pause the partition, so that it is read only once per round.
               consumer.pause(List.of(partition(each)));
               client.emit("found", partition(each), asked, client.now());
             }
@@ -149,7 +149,10 @@ final class ClientTraffic {
     }
   }
 
-  /** Stops the producer and waits for in-flight records. Returns how many are still pending. */
+  /**
+   * Stops the producer and waits for in-flight records until the deadline. Returns the number of
+   * records that are still pending.
+   */
   long stop(long end) throws InterruptedException {
     isSending = false;
     while (waiting.get() > 0 && client.now() < end) {
@@ -159,9 +162,10 @@ final class ClientTraffic {
   }
 
   /**
-   * Reads every partition up to its current end offset. Each result row has the partition, the
-   * record numbers found as ranges (such as {@code 0-17,19-19}) and the read error, if any. The
-   * time is split between partitions, so an unreadable partition cannot use it all.
+   * Reads every partition up to its current end offset. Each result row contains the partition, the
+   * record numbers found (as ranges such as {@code 0-17,19-19}) and the read error, if any. Each
+   * partition gets a share of the remaining time, so that an unreadable partition cannot use up the
+   * whole timeout.
    */
   List<List<Object>> readAllPartitions(long end) {
     List<List<Object>> rows = new ArrayList<>();

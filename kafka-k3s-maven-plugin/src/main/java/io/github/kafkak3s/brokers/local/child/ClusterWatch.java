@@ -32,14 +32,12 @@ final class ClusterWatch {
   private final Admin admin;
   private final Map<String, Object> last = new ConcurrentHashMap<>();
 
-  /** Starts polling the quorum. */
   ClusterWatch(RehearsalClient client, Admin admin) {
     this.client = client;
     this.admin = admin;
     startPollingThread("drill-quorum", this::pollQuorum);
   }
 
-  /** Starts polling the partitions of the given topics. */
   void watchTopics(Collection<String> topics) {
     List<String> names = List.copyOf(topics);
     startPollingThread("drill-topics", () -> pollTopics(names));

@@ -47,7 +47,6 @@ public final class RehearsalClient {
     Runtime.getRuntime().halt(0);
   }
 
-  /** Reads a client config file. */
   static Properties read(Path file) throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -92,7 +91,6 @@ public final class RehearsalClient {
         : cause.getClass().getSimpleName() + ": " + cause.getMessage();
   }
 
-  /** Starts a daemon thread. */
   static void startDaemonThread(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);

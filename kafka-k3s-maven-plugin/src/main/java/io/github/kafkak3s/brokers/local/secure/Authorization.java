@@ -43,15 +43,16 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Returns the principal names that a Kafka node's certificate can use in order to be authorized
-   * by the other Kafka nodes.
+   * Returns the principal names that the other Kafka nodes would authorize. A Kafka node's test
+   * certificate must map to one of them.
    */
   List<String> authorizedPeerNames() {
     return authorizer.superUsers().isPresent() ? superUsers() : List.of(BROKER);
   }
 
   /**
-   * Returns the user name that Kafka nodes use on a listener: the configured name, or a best guess.
+   * Returns the user name with which Kafka nodes authenticate to each other on a listener. This is
+   * the name in the JAAS config or, if that is unknown, a guess based on {@code super.users}.
    */
   String peerUserName(ListenerSecurity listener, String mechanism) {
     return listener
@@ -68,7 +69,7 @@ record Authorization(Authorizer authorizer) {
    *
    * @param listeners the Kafka node's listeners
    * @param certificate the subject of the Kafka node's certificate, if it has one
-   * @param forClients the listeners of all brokers that the client may connect to
+   * @param forClients the listeners that the test client may connect to, on any broker
    */
   void addTestClientAsSuperUser(
       List<ListenerSecurity> listeners,
@@ -134,7 +135,8 @@ record Authorization(Authorizer authorizer) {
   }
 
   /**
-   * Returns a client's principal name, or empty if the mapping rules accept no test certificate.
+   * Returns a test client's principal name on a listener. Returns empty if no test certificate can
+   * satisfy the listener's principal mapping rules.
    */
   private static Optional<String> principal(ListenerSecurity listener, String client) {
     if (listener.isSasl()) {

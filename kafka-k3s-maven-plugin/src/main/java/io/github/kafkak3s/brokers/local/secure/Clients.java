@@ -19,7 +19,6 @@ import javax.security.auth.x500.X500Principal;
 
 /** Writes config files for test clients, including clients that the brokers must reject. */
 record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles files) {
-  /** Writes the config file for a client with valid credentials. */
   Path writeValidClientConfig(ListenerSecurity listener, String user, String bootstrap)
       throws IOException, GeneralSecurityException {
     return write(listener, user, user, bootstrap, authority, passwords.apply(user));

@@ -77,7 +77,10 @@ record ListenerSecurity(
     return ListenerOption.prefix(name);
   }
 
-  /** Returns a config property as it applies to this listener. */
+  /**
+   * Returns a config property for this listener. A listener-specific setting takes precedence over
+   * the node-wide setting.
+   */
   Optional<NodeOption> option(String option) {
     return options.ofListener(name, option);
   }
@@ -90,7 +93,6 @@ record ListenerSecurity(
         .trim();
   }
 
-  /** Returns whether the listener uses TLS. */
   boolean isTls() {
     return protocol.filter(SecurityProtocol::isEncrypted).isPresent();
   }
@@ -105,7 +107,6 @@ record ListenerSecurity(
     return requiresClientCertificate() || certificate() == ClientCertificate.REQUESTED;
   }
 
-  /** Returns whether a client certificate is required. */
   boolean requiresClientCertificate() {
     return certificate() == ClientCertificate.REQUIRED;
   }
@@ -121,7 +122,6 @@ record ListenerSecurity(
     return isSasl() || acceptsClientCertificate();
   }
 
-  /** Returns the listener's {@code ssl.principal.mapping.rules}. */
   PrincipalRules principalMappingRules() {
     return new PrincipalRules(value("ssl.principal.mapping.rules"));
   }

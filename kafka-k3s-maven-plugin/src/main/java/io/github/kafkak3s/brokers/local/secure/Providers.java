@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adapts a Kafka node's {@code config.providers} for local use and adds the provider that reads
- * test credentials (KIP-297, KIP-421).
+ * Adapts a Kafka node's {@code config.providers} for a local run, and adds the provider that reads
+ * the test credentials (KIP-297, KIP-421).
  *
- * <p>Files from the bundle exist locally. Unused properties that reference any other file are
- * cleared, because a missing provider file makes the broker exit.
+ * <p>Only files that are part of the bundle exist locally, and a broker exits if a provider's file
+ * is missing. Unused properties that reference any other file are therefore cleared.
  */
 record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
   private static final String LIST = "config.providers";

@@ -86,7 +86,6 @@ final class ScramUsers {
     return words;
   }
 
-  /** Returns a human-readable list of the added users. */
   String displayName() {
     return describeUsers(users);
   }

@@ -14,7 +14,7 @@ record SecretFiles(Path path) {
   /** The name of the config provider that reads the secret files. */
   static final String PROVIDER = "testcredentials";
 
-  /** Makes the path absolute. The directory is created when the first file is written. */
+  /** Makes the path absolute. The directory is not created until the first file is written. */
   SecretFiles {
     path = path.toAbsolutePath();
   }
@@ -39,7 +39,6 @@ record SecretFiles(Path path) {
     return "${" + PROVIDER + ":" + path + ":" + name + "}";
   }
 
-  /** Returns whether a config value references a secret file. */
   static boolean isReference(String value) {
     return value.contains("${" + PROVIDER + ":");
   }

@@ -153,7 +153,10 @@ record Stores(
         .anyMatch(name -> name.equals(option) || name.equals(prefix + option));
   }
 
-  /** Maps an image-specific property name to Kafka's name, such as filename to location. */
+  /**
+   * Converts a property name that is specific to a container image to Kafka's own name. For
+   * example, {@code ssl.keystore.filename} becomes {@code ssl.keystore.location}.
+   */
   private static String toKafkaName(String option) {
     return option.replace("filename", "location").replace("credentials", "password");
   }

@@ -41,7 +41,7 @@ public final class TestCredentials implements AutoCloseable {
   /** The user name and certificate common name of an authenticated test client without ACLs. */
   public static final String UNAUTHORIZED = "kafka-k3s-unauthorized";
 
-  /** The name for certificate authentication in the provisioner's state file. */
+  /** The value that stands for certificate authentication in the provisioner's state file. */
   public static final String BY_CERTIFICATE = "mutual-tls";
 
   private static final String PASSWORDS_NOT_IN_BUNDLE =
@@ -188,7 +188,8 @@ public final class TestCredentials implements AutoCloseable {
         Identity identity = issueNodeCertificate(node, listeners, names, addresses);
         subject = Optional.of(identity.chain().get(0).getSubjectX500Principal());
         String password = password("the stores of " + node.podName());
-        // Bitnami's image generates its own TLS properties and files.
+        // Bitnami's image generates its own TLS properties and files, so it needs a key store even
+        // if the config does not name one.
         new Stores(options, replaced, files, password, identity, authority().certificate())
             .replace(listeners, node.image() == KafkaImage.BITNAMI);
       }
@@ -267,7 +268,6 @@ public final class TestCredentials implements AutoCloseable {
     return authority().issue(subject.name(), names, addresses);
   }
 
-  /** Replaces a listener's JAAS configs with versions that use test passwords. */
   private void replaceJaasConfigs(
       KafkaNode node, ListenerSecurity listener, ReplacedOptions replaced, SecretFiles files)
       throws IOException {
@@ -324,7 +324,8 @@ public final class TestCredentials implements AutoCloseable {
     if (mechanism.equals("PLAIN")) {
       users.addAll(written.users());
       if (users.isEmpty()) {
-        // The JAAS config is unknown, so assume that it accepts the Kafka nodes' user.
+        // The users in the JAAS config are unknown, so assume that they include the user that the
+        // Kafka nodes authenticate as.
         username.ifPresent(users::add);
       }
       if (listener.use() != ListenerSecurity.Use.CONTROLLERS) {
@@ -348,8 +349,8 @@ public final class TestCredentials implements AutoCloseable {
 
   /**
    * Returns the {@code kafka-storage format} arguments with the bundle's {@code --add-scram} users
-   * replaced by test users. These are passed in a file, because command lines are visible to all OS
-   * users.
+   * replaced by test users. The new {@code --add-scram} arguments are passed in a file, because
+   * they contain passwords and command lines are visible to all OS users.
    */
   public List<String> formatArguments(KafkaNode node, List<String> words) throws LocalException {
     List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(words));
@@ -423,7 +424,10 @@ public final class TestCredentials implements AutoCloseable {
     });
   }
 
-  /** Writes configs for the clients that a listener must reject. Empty for a plaintext listener. */
+  /**
+   * Writes a config file for each client that a listener must reject. Returns an empty list if the
+   * listener is not secured.
+   */
   public List<RefusedClient> refusedClients(String listener, String bootstrap)
       throws LocalException {
     if (!isSecured(listener) || isLeftOut(listener)) {
@@ -444,7 +448,6 @@ public final class TestCredentials implements AutoCloseable {
     return replacements.list();
   }
 
-  /** Deletes all secret files. */
   @Override
   public void close() {
     for (SecretFiles files : written) {

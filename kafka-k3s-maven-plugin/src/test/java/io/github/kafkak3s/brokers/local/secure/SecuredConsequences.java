@@ -180,12 +180,14 @@ class SecuredConsequences {
       assertEquals(expected, got);
       assertEquals(strangers, List.copyOf(expected.keySet()));
       secrets = collectSecrets(run);
-      // Even a single node has four passwords and two lines of private key.
+      // Check that secrets were found. Even a single node has four passwords and two lines of
+      // private key.
       assertTrue(secrets.size() >= 6, secrets::toString);
       String replacements = cluster.replacements().toString();
       secrets.forEach(secret -> assertFalse(replacements.contains(secret)));
     }
-    // After close, logs and other files remain, but no secrets.
+    // After the cluster is closed, the logs and other files must remain, but must not contain any
+    // secret.
     Map<Path, String> left = readFiles(run);
     assertTrue(left.keySet().stream().anyMatch(file -> file.endsWith("kafka.log")));
     for (String secret : secrets) {

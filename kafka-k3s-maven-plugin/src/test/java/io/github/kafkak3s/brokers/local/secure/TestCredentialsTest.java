@@ -61,7 +61,8 @@ class TestCredentialsTest {
   Path directory;
 
   /**
-   * Returns the secured bundle with pairs of text replacements applied. Each old text must occur.
+   * Returns the secured test bundle with text replacements applied. The arguments alternate between
+   * old and new text, and each old text must occur in the bundle.
    */
   private static ManifestModel bundle(String... changes) throws IOException {
     Map<String, String> texts =
@@ -84,8 +85,8 @@ class TestCredentialsTest {
   }
 
   /**
-   * Returns a pod configured through environment variables, with extra {@code name: value}
-   * variables.
+   * Returns a bundle with one pod that is configured through environment variables. Additional
+   * variables are given as {@code name: value}.
    */
   private static ManifestModel ofImage(String image, String prefix, String... variables) {
     StringBuilder text = new StringBuilder("""
@@ -302,7 +303,7 @@ class TestCredentialsTest {
         "ssl.keystore.type=PEM\n    ssl.keystore.location=/etc/kafka-tls/tls.pem\n"
             + "    ssl.key.password=secret\n"
             + "    ssl.truststore.type=PEM\n    ssl.truststore.location=/etc/kafka-tls/ca.crt\n",
-        // Kafka's default is a JKS store.
+        // A store without a type, which Kafka treats as JKS.
         "ssl.keystore.location=/etc/kafka-tls/k.jks\n    ssl.keystore.password=changeit\n"
             + "    ssl.truststore.location=/etc/kafka-tls/t.jks\n"
             + "    ssl.truststore.password=changeit\n",
@@ -751,8 +752,8 @@ class TestCredentialsTest {
   }
 
   /**
-   * Tests that ANONYMOUS is not made a super user if the Kafka nodes are unauthenticated, because
-   * that would hide that the authorizer locks them out.
+   * Tests that ANONYMOUS is not made a super user if the Kafka nodes themselves are anonymous.
+   * Doing so would hide the fact that the authorizer rejects the Kafka nodes in the real cluster.
    */
   @Test
   void doesNotMakeAnonymousSuperUserWhenNodesAreAnonymous() throws Exception {
