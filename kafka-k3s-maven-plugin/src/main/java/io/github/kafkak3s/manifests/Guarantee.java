@@ -7,7 +7,7 @@ import java.util.Locale;
  * A fault-tolerance guarantee declared in kafka.yaml, such as "writes survive one node failure".
  *
  * @param promise the capability that must keep working
- * @param domain the kind of failure: node or zone
+ * @param domain the unit that fails: a Kubernetes node or a zone
  * @param failures the number of simultaneous failures to tolerate, 0 or more
  * @param place the location of the guarantee in kafka.yaml
  */

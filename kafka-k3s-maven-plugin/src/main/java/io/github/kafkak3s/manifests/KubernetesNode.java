@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A node of the Kubernetes cluster.
  *
- * @param name the node name; synthetic if the user gave only a node count
+ * @param name the node name, which is a placeholder if the user specified only the number of nodes
  * @param isServer true for a K3s server, false for an agent
  * @param zone the availability zone, if known
  * @param architecture the CPU architecture, such as {@code amd64}, if known

@@ -63,8 +63,8 @@ public record LintContext(
   }
 
   /**
-   * Returns a copy for a running cluster whose {@code min.insync.replicas} differs from the
-   * bundle's.
+   * Returns a copy with the {@code min.insync.replicas} that is in effect on the running cluster,
+   * for when it differs from the value in the bundle.
    */
   public LintContext withMinIsr(int kept) {
     return new LintContext(

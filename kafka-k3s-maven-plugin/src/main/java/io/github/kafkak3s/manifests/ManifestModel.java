@@ -54,7 +54,8 @@ public record ManifestModel(
       ManifestSet set, LintContext context, OptionCatalogues catalogues) {
     ManifestModel applied = read(set, context, catalogues);
     if (applied.nodes.isEmpty() && !set.kustomized().unlisted().isEmpty()) {
-      // The kustomization may omit the Kafka manifests, so retry with the unlisted files.
+      // No Kafka nodes were found, possibly because the kustomization does not list their
+      // manifests, so try again with the unlisted files included.
       ManifestModel all = read(set.withUnlisted(), context, catalogues);
       return all.nodes.isEmpty() ? applied : all;
     }
@@ -99,7 +100,8 @@ public record ManifestModel(
   }
 
   /**
-   * Records operator resources and Helm charts as unresolved, since their output is not visible.
+   * Records an operator's custom resource or a Helm release as unresolved, because the objects that
+   * it generates are not in the manifests.
    */
   private static void recordIfOperatorResource(K8sObject object, List<Unresolved> unknowns) {
     boolean isOperators = switch (object.kind()) {
@@ -143,7 +145,10 @@ public record ManifestModel(
     return Optional.empty();
   }
 
-  /** Returns the storage class that a PVC names, or the default class if the name is absent. */
+  /**
+   * Returns the storage class with the name that a PVC specifies, or the default class if the PVC
+   * specifies none.
+   */
   public StorageClass storageClass(Optional<String> written) {
     return StorageClass.of(set.objects(), written);
   }
@@ -153,14 +158,13 @@ public record ManifestModel(
     return services.stream().filter(service -> service.selects(workload)).toList();
   }
 
-  /** Looks up a Service by namespace and name. */
   public Optional<Service> service(String namespace, String name) {
     return dns.service(namespace, name);
   }
 
   /**
-   * Resolves a host name from inside a Kafka cluster. In a single-node cluster, the pod's own host
-   * names resolve too.
+   * Resolves a host name as the pods of a Kafka cluster would. If the cluster has a single node,
+   * that pod's own host names also resolve.
    */
   public ResolvedHost resolve(String host, KafkaCluster cluster) {
     KafkaNode first = cluster.nodes().get(0);
@@ -229,8 +233,8 @@ public record ManifestModel(
   }
 
   /**
-   * Returns whether any topic is known to use {@code default.replication.factor}. This applies to
-   * auto-created topics and to topics that kafka.yaml or a script declares without a factor.
+   * Returns whether any topic uses {@code default.replication.factor}. Auto-created topics use it,
+   * and so do topics that kafka.yaml or a script declares without a replication factor.
    */
   public boolean usesDefaultFactor(KafkaNode broker) {
     return context.isGenerated()
@@ -239,7 +243,10 @@ public record ManifestModel(
             .anyMatch(call -> call.factor().isEmpty());
   }
 
-  /** Returns whether the bundle creates topics, through resources or a script. */
+  /**
+   * Returns whether the bundle creates topics, either through Kubernetes resources or with a
+   * script.
+   */
   public boolean createsTopics() {
     return !set.ofKind("KafkaTopic").isEmpty()
         || hasScriptWith("kafka-topics", "--create")

@@ -24,7 +24,10 @@ public final class PodPlacement {
   private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
   private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-  /** Labels shared by many nodes. A selector that uses only these does not pin a pod to a node. */
+  /**
+   * Labels that many Kubernetes nodes have in common. A selector that uses only these labels does
+   * not pin a pod to a node.
+   */
   private static final Set<String> COMMON = Set.of(
       NodeRequirements.SYSTEM,
       NodeRequirements.ARCHITECTURE,
@@ -46,8 +49,8 @@ public final class PodPlacement {
    * template, for any topology key.
    *
    * <p>A constraint with {@code maxSkew} above 1 counts as preferred. Anti-affinity terms with a
-   * misspelt topology key have no effect and are skipped. A hard spread constraint with such a key
-   * is kept, because it prevents all pods from being scheduled.
+   * misspelt topology key have no effect and are skipped. A {@code DoNotSchedule} spread constraint
+   * with such a key is kept, because it prevents all pods from being scheduled.
    */
   public static List<Separation> separationRulesOf(Workload workload) {
     List<Separation> separations = new ArrayList<>();
@@ -67,8 +70,8 @@ public final class PodPlacement {
       long skew = Options.parseLong(each.textAt("maxSkew")).orElse(1L);
       boolean isAnyway = each.textAt("whenUnsatisfiable").equals("ScheduleAnyway");
       boolean isRequired = skew <= 1 && !isAnyway;
-      // Ignore a spread constraint that has no effect: a maxSkew of at least the replica count
-      // allows all pods on one node.
+      // Ignore a spread constraint whose maxSkew is at least the replica count, because it allows
+      // all pods to run on one node.
       boolean isFelt = skew <= 1 || skew < workload.replicas();
       if (isFelt && !(isAnyway && intendedTopologyKey(each).isPresent())) {
         separations.add(new Separation(Selector.of(each.at("labelSelector")), each, isRequired));

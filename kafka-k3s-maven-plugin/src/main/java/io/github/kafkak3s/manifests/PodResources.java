@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The amount of a resource that a pod needs, computed as the scheduler does: the sum over
- * containers and sidecars, or the largest init container if that is higher. See "Init Containers"
- * in the Kubernetes documentation.
+ * The amount of CPU, memory or disk that a pod needs. As in the scheduler, this is the sum over all
+ * containers and sidecars, or the amount of the largest init container if that is higher. See "Init
+ * Containers" in the Kubernetes documentation.
  *
- * @param amount cores or bytes
- * @param largest the YAML value of the container that needs the most
+ * @param amount the number of cores or bytes
+ * @param largest the YAML node of the largest request or limit among the containers
  */
 public record PodResources(BigDecimal amount, YamlNode largest) {
   /**
-   * Computes the total request or limit of a pod template.
+   * Computes the total request or limit of a pod template. Returns empty if no container sets the
+   * value. For limits, also returns empty if any container has no limit.
    *
    * @param kind {@code requests} or {@code limits}
    * @param resource {@code cpu} or {@code memory}
-   * @return empty if no container sets the value, or for limits, if any container has no limit
    */
   public static Optional<PodResources> of(Workload workload, String kind, String resource) {
     BigDecimal sum = BigDecimal.ZERO;

@@ -26,16 +26,17 @@ public record PolicyView(ManifestModel bundle) {
   private static final Map<String, String> DNS_LABELS = Map.of("k8s-app", "kube-dns");
 
   /**
-   * A blocked connection.
+   * Describes why a connection is blocked.
    *
-   * @param policy the first policy that selects the pods
-   * @param direction the field that lacks a rule: {@code ingress} or {@code egress}
+   * @param policy the first NetworkPolicy that selects the pods and restricts this direction
+   * @param direction the direction in which no rule allows the connection: {@code ingress} or
+   *     {@code egress}
    */
   public record Block(NetworkPolicy policy, String direction) {}
 
   /**
-   * The other end of a connection: a workload, the cluster DNS in the given namespace, or any pod
-   * outside a given workload.
+   * The other end of a connection. A peer is a workload, the cluster DNS in the given namespace, or
+   * any pod that does not belong to a given workload.
    */
   private record Peer(Optional<Workload> workload, String namespace, Optional<Workload> except) {
     /** A source outside the namespace of the policy. */
@@ -61,7 +62,10 @@ public record PolicyView(ManifestModel bundle) {
         : findBlock("egress", source, "TCP", port, Peer.of(target));
   }
 
-  /** Returns the policy that closes a workload's port to all pods of other workloads, if any. */
+  /**
+   * Returns the policy that prevents the pods of all other workloads from connecting to a
+   * workload's port, if any.
+   */
   public Optional<Block> findBlockForOtherPods(Workload target, int port) {
     return findBlock("ingress", target, "TCP", port, Peer.anyExcept(target));
   }
@@ -82,7 +86,10 @@ public record PolicyView(ManifestModel bundle) {
         : findBlock("ingress", target, "TCP", port, Peer.OUTSIDE).isPresent();
   }
 
-  /** Returns the policy that closes a workload's port to pods on the host network, if any. */
+  /**
+   * Returns the policy that prevents pods on the host network from connecting to a workload's port,
+   * if any.
+   */
   public Optional<Block> findBlockForHostNetwork(Workload target, int port) {
     return findBlock("ingress", target, "TCP", port, Peer.HOST);
   }
@@ -182,7 +189,8 @@ public record PolicyView(ManifestModel bundle) {
     }
     YamlNode pods = peer.at("podSelector");
     if (other.workload().isEmpty()) {
-      // A policy without a namespace is unlikely to be applied to kube-system.
+      // The peer is the cluster DNS. If the policy has no namespace, assume that it is not applied
+      // to kube-system.
       boolean isThere = peer.at("namespaceSelector") == null
           ? namespace.equals(other.namespace())
           : maySelectNamespace(peer, namespace, other.namespace());
@@ -228,7 +236,8 @@ public record PolicyView(ManifestModel bundle) {
     labels.put(NAME_LABEL, namespace);
     boolean isByName = selector.labels().keySet().equals(Set.of(NAME_LABEL))
         && written.itemsAt("matchExpressions").isEmpty();
-    // The labels of a namespace that is not in the bundle are unknown.
+    // If the namespace is not in the bundle, its labels are unknown, so any selector that uses more
+    // than the namespace name may match it.
     return seen.isEmpty() && !isByName || selector.matches(labels);
   }
 }

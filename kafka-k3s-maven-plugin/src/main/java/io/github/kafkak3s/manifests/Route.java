@@ -47,8 +47,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * @param namespace the Service's namespace
    * @param service the Service's name
    * @param port the port's number or name
-   * @param opened the proxy ports that forward to this port; 0 means an unknown port
-   * @param place the location of the reference
+   * @param opened the external ports of the proxy that forward to this port; 0 represents an
+   *     unknown port
+   * @param place the source location where the route refers to the Service
    */
   public record Target(
       String namespace, String service, String port, List<Integer> opened, Place place) {
@@ -78,8 +79,8 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   }
 
   /**
-   * Returns the SNI host names that this route matches, or an empty list if it may match other
-   * names.
+   * Returns the SNI host names that this route is restricted to. Returns an empty list if the route
+   * is not restricted to a fixed list of names.
    */
   public List<String> serverNames() {
     YamlNode node = object.node();

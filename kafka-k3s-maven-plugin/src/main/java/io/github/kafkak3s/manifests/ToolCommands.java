@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Builds {@code kubectl exec} commands that run Kafka's CLI tools in a pod of a generated cluster.
- * With TLS, the tools use a client properties file that every pod has. It authenticates them as a
- * super user, like the brokers.
+ * If the cluster uses TLS, the tools read a client properties file that is mounted in every pod.
+ * That file authenticates the tools as a super user, like the brokers themselves.
  *
  * @param namespace the namespace of the cluster
  * @param pod the pod that runs the tools
@@ -42,9 +42,11 @@ public record ToolCommands(
   }
 
   /**
-   * Returns the commands for a running cluster that may not use TLS yet.
+   * Returns the commands for a running cluster, which may still use plaintext even though its
+   * manifests configure TLS.
    *
-   * @param isSecured whether clients in the pods use TLS; if true, the manifests must configure TLS
+   * @param isSecured whether clients in the running pods use TLS; if true, the manifests must
+   *     configure TLS
    */
   public static ToolCommands of(ManifestModel cluster, KafkaNode node, boolean isSecured) {
     String pod = node.podName();
@@ -112,7 +114,11 @@ public record ToolCommands(
   }
 
   /**
-   * Returns the command line for a tool, for example {@code run("kafka-topics", "", "--describe")}.
+   * Returns the {@code kubectl exec} command line that runs a Kafka tool.
+   *
+   * @param tool the tool's name, such as {@code kafka-topics}
+   * @param verb the subcommand that precedes {@code --bootstrap-server}, or an empty string
+   * @param arguments the remaining arguments, such as {@code --describe}
    */
   public String buildCommandLine(String tool, String verb, String arguments) {
     return "kubectl -n %s exec %s -c kafka -- %s%s --bootstrap-server %s %s"

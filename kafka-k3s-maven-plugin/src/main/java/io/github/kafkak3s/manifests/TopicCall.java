@@ -16,7 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An invocation of {@code kafka-topics --create}. A loop yields one invocation per known topic.
+ * An invocation of {@code kafka-topics --create}. A shell loop produces one invocation for each
+ * topic whose name is known.
  *
  * @param object the Kubernetes object that runs the command
  * @param text the expanded command line, with {@code <unknown>} for unresolved parts

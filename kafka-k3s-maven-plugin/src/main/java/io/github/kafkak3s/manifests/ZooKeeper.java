@@ -14,7 +14,7 @@ import java.util.List;
 public final class ZooKeeper {
   private ZooKeeper() {}
 
-  /** Returns whether a container runs ZooKeeper, even from a Kafka image. */
+  /** Returns whether a container runs ZooKeeper, including when it uses a Kafka image to do so. */
   public static boolean runsIn(Container container) {
     return container.image().repository().endsWith("zookeeper")
         || container.commandLine().stream()

@@ -9,15 +9,17 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Base class with the parameters of the goals that compile kafka.yaml. */
 abstract class AbstractClusterMojo extends AbstractGoalMojo {
   /**
-   * The file that describes the cluster, relative to the project. Default: {@code kafka.yaml}. A
-   * project without the default file is skipped, but a file that is set explicitly must exist.
+   * The path of the file that describes the cluster, relative to the project directory. Defaults to
+   * {@code kafka.yaml}. If the default file does not exist, the goal skips the project. If you set
+   * this parameter, the file must exist.
    */
   @Parameter(property = "kafka-k3s.file")
   File file;
 
   /**
-   * The environment of kafka.yaml to use. Default: all environments. Required for {@code start} and
-   * {@code run} if kafka.yaml has several environments.
+   * The name of the environment to use, as defined in kafka.yaml. By default, all environments are
+   * used. If kafka.yaml defines several environments, the {@code start}, {@code run} and {@code
+   * forward} goals require this parameter.
    */
   @Parameter(property = "kafka-k3s.environment")
   String environment;
@@ -41,9 +43,9 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
   }
 
   /**
-   * Returns whether the kafka.yaml belongs to another module, and logs a message if so. If a parent
-   * POM configures one file for the tests of all modules, only the module that contains the file
-   * has manifests.
+   * Returns whether the kafka.yaml belongs to another module, and logs a message if so. A parent
+   * POM may configure the same kafka.yaml for the tests of all modules, but the manifests are
+   * generated only in the module that contains the file.
    */
   final boolean belongsToOtherModule(CompileStep step) {
     Optional<String> owner = step.findOwningModule();

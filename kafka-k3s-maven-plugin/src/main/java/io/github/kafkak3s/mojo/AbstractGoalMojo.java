@@ -31,7 +31,10 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   @Inject
   private MavenPluginManager plugins;
 
-  /** Whether this instance was configured for one module by another instance of the goal. */
+  /**
+   * Whether this is a delegate: a copy of the goal that was created to run in one module of a
+   * multi-module build.
+   */
   private boolean isDelegate;
 
   /** Skips every goal of this plugin. */
@@ -44,10 +47,10 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /**
-   * Returns whether this goal is skipped, and logs the responsible flag if so.
+   * Returns whether this goal is skipped. If it is, logs the property that caused the skip.
    *
    * @param group the goal or group of goals that {@code kafka-k3s.<group>.skip} applies to
-   * @param isGroupSkipped the value of that flag
+   * @param isGroupSkipped the value of that property
    */
   final boolean isSkipped(String goal, String group, boolean isGroupSkipped) {
     if (skip || isGroupSkipped) {
@@ -58,9 +61,9 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /**
-   * Returns whether a goal that runs once for the whole build is skipped, and logs the responsible
-   * flag if so. Maven configures such a goal with the flags of the top-level project, but any
-   * module may override them.
+   * Returns whether every module skips this goal, and if so logs the property that caused the skip.
+   * This is for goals that run once per build: Maven configures them from the top-level project,
+   * but any module may override the skip properties.
    *
    * @param type the class of this goal
    * @param isGoalSkipped reads {@code kafka-k3s.<goal>.skip} from an instance of the goal
@@ -96,24 +99,25 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /**
-   * Returns the per-module invocations that this instance must make. Returns an empty list if it
-   * was configured for a single module, by a lifecycle phase or by another instance of the goal.
+   * Returns the invocations needed to run this goal in each module when it is called from the
+   * command line. Returns an empty list if this instance is bound to a lifecycle phase or is a
+   * delegate, because it then runs in its own module only.
    */
   final List<ModuleCall> moduleCalls() {
     BuildModule called = module();
     return isDelegate || !called.isCommandLineInvocation() ? List.of() : ModuleCall.of(called);
   }
 
-  /** Returns the module that this goal runs in. */
   final BuildModule module() {
     return new BuildModule(getLog(), session, project, execution);
   }
 
   /**
    * Runs an action for each selected module and each kafka.yaml configured in its POM, using the
-   * parameters from that POM. That includes the skip flags, so a goal must not check them first: a
-   * module may turn on a goal that its parent skips. Failures are collected and thrown together at
-   * the end.
+   * parameters from that POM. Failures are collected and thrown together at the end.
+   *
+   * <p>Callers must not check the skip properties first, because a module may enable a goal that
+   * its parent skips. This method checks them for each module.
    *
    * @param isGoalSkipped the value of {@code kafka-k3s.<goal>.skip}
    */

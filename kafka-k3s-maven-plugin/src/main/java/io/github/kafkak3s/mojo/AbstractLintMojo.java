@@ -9,34 +9,40 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Base class with the parameters of the goals that check kafka.yaml or other manifests. */
 abstract class AbstractLintMojo extends AbstractClusterMojo {
   /**
-   * A manifest file or a directory of manifests to use instead of kafka.yaml. Each subdirectory is
-   * treated as a separate bundle.
+   * The path of a manifest file, or a directory of manifests, to use instead of kafka.yaml. Each
+   * directory that contains manifests is checked separately, unless a kustomization combines it
+   * with other directories.
    */
   @Parameter(property = "kafka-k3s.manifests")
   File manifests;
 
-  /** The directory of the committed manifests, relative to the project. Default: {@code deploy}. */
+  /**
+   * The directory that contains the generated manifests, relative to the project directory.
+   * Defaults to {@code deploy}.
+   */
   @Parameter(property = "kafka-k3s.outputDirectory")
   File outputDirectory;
 
   /**
-   * The Kubernetes nodes of the target cluster, for example {@code servers=1,agents=2}. Overrides
-   * {@code spec.target.nodes} in kafka.yaml. Rules that depend on the nodes are skipped if the
-   * nodes are unknown.
+   * The number of K3s server and agent nodes in the target Kubernetes cluster, for example {@code
+   * servers=1,agents=2}. This parameter overrides {@code spec.target.nodes} in kafka.yaml. If
+   * neither is set, the lint rules that need this information are skipped.
    */
   @Parameter(property = "kafka-k3s.nodes")
   String nodes;
 
   /**
-   * The lowest severity of a lint finding that fails the build: {@code error}, {@code warning},
-   * {@code info} or {@code never}. {@code rehearse} checks this before it starts any broker.
-   * Overrides {@code spec.lint.failOn} in kafka.yaml. Default: {@code error}.
+   * The lowest severity at which a lint finding fails the build. Valid values are {@code error}
+   * (the default), {@code warning}, {@code info} and {@code never}. This parameter overrides {@code
+   * spec.lint.failOn} in kafka.yaml. It also applies to the {@code rehearse} goal, which lints the
+   * manifests before it starts any brokers.
    */
   @Parameter(property = "kafka-k3s.failOn")
   String failOn;
 
   /**
-   * The baseline file, relative to the project. It lists known findings that do not fail the build.
+   * The path of the baseline file, relative to the project directory. Findings that are listed in
+   * this file do not fail the build.
    */
   @Parameter(property = "kafka-k3s.baseline")
   File baseline;

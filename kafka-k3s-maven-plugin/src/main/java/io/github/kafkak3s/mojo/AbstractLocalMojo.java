@@ -22,7 +22,10 @@ import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
-/** Base class of the goals that start the kafka.yaml cluster locally for clients. */
+/**
+ * Base class of the goals that run the cluster from kafka.yaml on the local machine, so that
+ * clients and tests can connect to it.
+ */
 abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private static final String MANIFESTS = "kafka-k3s.manifests";
   private static final Pattern PORTS =
@@ -32,28 +35,30 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   private RepositorySystem repositorySystem;
 
   /**
-   * The heap size of each broker and controller, for example {@code 256m}. Default: a small profile
-   * that uses about 160 MB of memory per process.
+   * The JVM heap size of each broker and controller, for example {@code 256m}. By default, the heap
+   * is small, so that each process uses about 160 MB of memory in total.
    */
   @Parameter(property = "kafka-k3s.local.heap")
   private String localHeap;
 
   /**
-   * Set to {@code 1} to start a single broker instead of all Kafka nodes, with replication capped
-   * at 1. This starts faster and uses less memory. Default: all nodes.
+   * Set this parameter to {@code 1} to start a single broker, which starts faster and uses less
+   * memory than the full cluster. Replication factors are then limited to 1. No other value is
+   * supported. By default, all Kafka nodes are started.
    */
   @Parameter(property = "kafka-k3s.local.nodes")
   String localNodes;
 
   /**
-   * Gives the brokers fixed ports, for use by tools and containers. With {@code 9092}, the first
-   * broker uses 9092, the second 9093, and so on. {@code 172.17.0.1:9092} also sets the local
-   * address or host name that clients connect to. Default: free ports on 127.0.0.1.
+   * The port of the first broker. Set this parameter if a tool or container needs fixed ports. For
+   * example, with {@code 9092}, the first broker listens on port 9092, the second on 9093, and so
+   * on. To also choose the host that the brokers listen on and advertise, put it before the port,
+   * as in {@code 172.17.0.1:9092}. By default, the brokers use free ports on 127.0.0.1.
    */
   @Parameter(property = "kafka-k3s.local.port")
   String localPort;
 
-  /** Whether a broker that exits or is killed is restarted, as on Kubernetes. */
+  /** Whether to restart a broker that exits or is killed, as Kubernetes would. */
   @Parameter(property = "kafka-k3s.local.restart", defaultValue = "true")
   boolean localRestart;
 
@@ -61,7 +66,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   @Parameter(property = "kafka-k3s.local.timeout", defaultValue = "120")
   private String localTimeout;
 
-  /** Skips the goals {@code start}, {@code stop} and {@code run}. */
+  /** Skips the {@code start}, {@code stop} and {@code run} goals. */
   @Parameter(property = "kafka-k3s.local.skip", defaultValue = "false")
   boolean skipLocal;
 
@@ -70,8 +75,9 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
   }
 
   /**
-   * Rejects {@code kafka-k3s.manifests}, which these goals do not support. Only warns if the goal
-   * is bound to a phase, because the property may be intended for {@code lint}.
+   * Fails if {@code kafka-k3s.manifests} is set, because these goals do not support it. If the goal
+   * is bound to a phase, only logs a warning, because the property may be intended for {@code
+   * lint}.
    */
   final void rejectManifestsProperty(BuildModule module) throws MojoFailureException {
     if (module.session().getUserProperties().containsKey(MANIFESTS)) {
@@ -121,8 +127,8 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     } catch (LocalException e) {
       MojoFailureException failure = new MojoFailureException(
           "The brokers of " + cluster.name() + " cannot be started: " + e.getMessage());
-      // Attach the exception as suppressed, not as the cause. Maven would print the message of a
-      // cause again, and the failure message already includes it.
+      // Attach the exception as suppressed rather than as the cause. The failure already includes
+      // its message, and Maven would print the message of a cause a second time.
       failure.addSuppressed(e);
       throw failure;
     } catch (InterruptedException e) {

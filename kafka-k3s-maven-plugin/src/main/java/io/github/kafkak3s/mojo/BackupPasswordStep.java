@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.logging.Log;
 
-/** The part of the goal {@code secrets} that creates the password of the backup repository. */
+/** Creates the password of the backup repository, as one step of the {@code secrets} goal. */
 record BackupPasswordStep(BuildModule module, Cluster cluster, File secretsDirectory) {
   void run(List<String> failures) {
     Path directory = LocalSecrets.path(module, cluster, secretsDirectory);

@@ -18,8 +18,8 @@ import org.apache.maven.plugin.MojoFailureException;
  */
 record BaseComparison(CompileStep step, Optional<String> named, BaseCommit server) {
   /**
-   * Fails if the change would break a running cluster, or if an explicitly set base commit cannot
-   * be compared. Logs a warning in CI if no comparison is possible.
+   * Fails if the change would break a running cluster. If the comparison is not possible, fails
+   * when the user set the base commit explicitly, and otherwise logs a warning in CI.
    */
   void compare(Compilation compilation) throws MojoFailureException {
     Optional<String> base = named.or(server::find);

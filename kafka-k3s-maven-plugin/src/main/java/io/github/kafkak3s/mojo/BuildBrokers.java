@@ -11,9 +11,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Holds a module's local brokers between {@code start} and {@code stop}, and stops them if the
- * module fails or the build ends first. The brokers also exit with the Maven process, but that
- * process outlives the build in an IDE or a Maven daemon.
+ * Holds a module's local brokers between the {@code start} and {@code stop} goals. Stops the
+ * brokers if the module fails or the build ends before {@code stop} runs. Relying on the brokers to
+ * exit with the Maven process is not enough, because in an IDE or a Maven daemon that process
+ * outlives the build.
  *
  * @param context the plugin context, which Maven keeps per module
  * @param cluster the name that distinguishes this cluster if the module has several
@@ -66,8 +67,8 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
         .filter(key -> key instanceof String name && name.startsWith(KEY))
         .toList();
     for (Object key : keys) {
-      // Treat the brokers as a plain AutoCloseable, because another class loader of this plugin may
-      // have started them.
+      // Treat the brokers as a plain AutoCloseable, because a copy of this plugin in another class
+      // loader may have started them.
       if (context.remove(key) instanceof AutoCloseable brokers) {
         try {
           brokers.close();

@@ -18,7 +18,10 @@ import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 
-/** The Maven module that a goal runs in. Without a POM, represents the working directory. */
+/**
+ * The Maven module that a goal runs in. If there is no POM, the working directory is treated as the
+ * module.
+ */
 record BuildModule(Log log, MavenSession session, MavenProject project, MojoExecution execution) {
   private static final String PROPERTIES = "kafka-k3s.";
   private static final Pattern GOAL = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
@@ -63,17 +66,18 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Returns the name that distinguishes this execution from other executions of the goal. The name
-   * is empty for the first execution.
+   * Returns the name of this execution's output subdirectory, which keeps executions with different
+   * inputs apart. The name is empty for the first execution of the goal.
    */
   String executionName() {
     return pom().executionSubdirectory(execution.getGoal(), execution.getExecutionId());
   }
 
   /**
-   * Returns this module's report directory, given the directory that the user configured.
+   * Returns the directory to write this module's reports to, based on the directory that the user
+   * configured.
    *
-   * @param name the name of the parameter
+   * @param name the name of the parameter that configures the directory
    * @param hasManifests whether the {@code manifests} parameter is set
    */
   Path reportDirectory(File named, String name, boolean hasManifests) {
@@ -89,7 +93,10 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
     return isOnly && isCommandLineInvocation() ? directory : directoryIn(directory.toFile());
   }
 
-  /** Returns this module's location within a directory that several modules may share. */
+  /**
+   * Returns this module's own subdirectory if several modules may share the given directory, and
+   * otherwise the directory itself.
+   */
   Path directoryIn(File named) {
     return ReportDirectory.of(session.getAllProjects(), project, named);
   }
@@ -143,7 +150,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /**
-   * Returns a command that reruns a goal with the current properties and one more flag set to true.
+   * Returns a command that reruns a goal with the current {@code kafka-k3s.*} properties and with
+   * the given boolean property set to true.
    */
   String rerunCommand(String goal, String option) {
     Map<String, String> options = new TreeMap<>();
@@ -153,7 +161,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
       }
     }
     options.put(PROPERTIES + option, "true");
-    // Include the execution id, because a plain command ignores the execution's configuration.
+    // Include the execution ID, because Maven otherwise ignores the configuration of the execution
+    // when the goal is called from the command line.
     boolean isOfPom = !isCommandLineInvocation() && execution.getGoal().equals(goal);
     return mavenCommand(isOfPom ? goal + "@" + execution.getExecutionId() : goal, options);
   }
@@ -167,7 +176,10 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
         .replaceAll(goal -> Matcher.quoteReplacement(mavenCommand(goal.group(1), Map.of())));
   }
 
-  /** Returns a copy of a finding whose help has commands that work for this module. */
+  /**
+   * Returns a copy of a finding in which the Maven commands in the help text are adapted to this
+   * module.
+   */
   Finding qualifyCommands(Finding finding) {
     return finding.withHelp(qualifyCommands(finding.help()));
   }

@@ -40,8 +40,9 @@ final class BundleLint {
   private record Linted(BundleFindings findings, LintSettings applyFailOnOverride) {}
 
   /**
-   * Starts a lint run. If {@code proves} is true, also computes which failures each cluster
-   * survives.
+   * Starts a lint run.
+   *
+   * @param proves whether to also compute which failures each cluster survives
    */
   BundleLint(LintOptions options, Collection<ListedRule> rules, Baseline baseline, boolean proves) {
     this.options = options;
@@ -64,7 +65,10 @@ final class BundleLint {
     findings.forEach(finding -> run.add(finding, settings));
   }
 
-  /** Lints existing manifests. Returns the settings to apply to any other findings. */
+  /**
+   * Lints manifests that already exist on disk. Returns the lint settings to use for findings that
+   * do not belong to a bundle.
+   */
   LintSettings lint(List<ManifestSource> sources) {
     LintSettings settings = applyFailOnOverride(LintSettings.DEFAULT);
     SiblingBundles neighbours = new SiblingBundles(sources);
@@ -81,12 +85,12 @@ final class BundleLint {
   }
 
   /**
-   * Lints the manifests compiled from a kafka.yaml. Returns the settings to apply to any other
-   * findings.
+   * Lints the manifests compiled from a kafka.yaml. Returns the lint settings to use for findings
+   * that do not belong to a bundle.
    *
    * @param fileName the path of kafka.yaml, relative to the project
    * @param outputName the output directory, relative to the project
-   * @param minIsr the {@code min.insync.replicas} that each running cluster retains, keyed by
+   * @param minIsr the {@code min.insync.replicas} in effect on each running cluster, keyed by
    *     bundle directory
    */
   LintSettings lint(

@@ -22,10 +22,11 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Fails the build if the committed manifests are out of date with kafka.yaml, that is, if files are
- * edited, missing, obsolete or unexpected. In a pull request, also fails if the change would break
- * the running cluster, as reverting a commit can. Writes no files. Does not require a Maven
- * project.
+ * Verifies that the committed manifests are up to date with kafka.yaml. The build fails if a
+ * generated file was edited, is missing or is no longer needed, or if the manifests include an
+ * unexpected file. In a pull request, the build also fails if the change would break the running
+ * cluster, which can happen when a commit is reverted. This goal does not write any files and does
+ * not require a Maven project.
  */
 @Mojo(
     name = "check",
@@ -33,26 +34,34 @@ import org.apache.maven.plugins.annotations.Parameter;
     requiresProject = false,
     threadSafe = true)
 public final class CheckMojo extends AbstractClusterMojo {
-  /** Limits the diff to one screen. {@code git diff} shows the rest after {@code generate}. */
+  /**
+   * The maximum number of diff lines to print, which is about one screen. To see the full diff,
+   * users can run {@code generate} and then {@code git diff}.
+   */
   private static final int DIFF_LINES = 50;
 
   private static final int LISTED_FILES = 20;
 
-  /** The file states that {@code generate} repairs. It never removes user files. */
+  /**
+   * The file states that the {@code generate} goal can repair. The other states need manual
+   * cleanup, because that goal never removes the user's files.
+   */
   private static final Set<FileState> REPAIRABLE =
       EnumSet.of(FileState.MISSING, FileState.EDITED, FileState.STALE, FileState.LEFTOVER);
 
   /**
-   * The directory that contains the manifests, relative to the project. Default: {@code deploy}.
+   * The directory that contains the generated manifests, relative to the project directory.
+   * Defaults to {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * The commit or branch that is currently deployed, for example {@code origin/main}. The build
-   * fails if a change since then would break the running cluster. Default: the pull request's
-   * target branch or the default branch, read from CI environment variables. If the comparison is
-   * not possible, the build fails when this parameter is set and logs a warning otherwise.
+   * The Git commit or branch that is currently deployed, for example {@code origin/main}. The goal
+   * compares the manifests with this revision and fails if the changes would break the running
+   * cluster. By default, the revision is read from the CI environment variables; in a pull request,
+   * it is the target branch. If you set this parameter and the comparison is not possible, the
+   * build fails. With the default revision, the goal only logs a warning in that case.
    */
   @Parameter(property = "kafka-k3s.base")
   private String base;
@@ -96,8 +105,8 @@ public final class CheckMojo extends AbstractClusterMojo {
   }
 
   /**
-   * Lists the kafka.yaml fields to change instead of the manifests, which {@code generate}
-   * overwrites.
+   * Returns a hint that lists the kafka.yaml fields behind the edited values. Users must change
+   * these fields, because {@code generate} overwrites edits to the manifests.
    */
   private static String editedFieldsHint(List<String> fields) {
     return "\nIt overwrites the manifests. If they were edited, make the change in kafka.yaml instead:\n  "
@@ -105,8 +114,9 @@ public final class CheckMojo extends AbstractClusterMojo {
   }
 
   /**
-   * Returns the failure message: file counts by state, files to remove manually, and the command to
-   * run. It starts with a line break because Maven prints a long prefix before it.
+   * Returns the failure message, which lists the number of files in each state, the files to remove
+   * manually and the command to run. The message starts with a line break because Maven prints a
+   * long prefix before it.
    */
   private static String driftSummary(CompileStep step, List<Item> drift) {
     Map<FileState, Long> counts = drift.stream()

@@ -14,7 +14,7 @@ final class ClientFiles {
   /** The file with the client settings for the first listener. */
   static final String CLIENT = "client.properties";
 
-  /** The file with the node id and process id of each pod. */
+  /** The file with the Kafka node ID and process ID of each pod. */
   static final String PODS = "pods.properties";
 
   private final LocalCluster cluster;
@@ -62,7 +62,10 @@ final class ClientFiles {
     }
   }
 
-  /** Deletes the pod list, because the operating system reuses process ids. */
+  /**
+   * Deletes the pod list, because its process IDs may be reused by unrelated processes once the
+   * brokers have stopped.
+   */
   void removePods() {
     try {
       Files.deleteIfExists(directory.resolve(PODS));

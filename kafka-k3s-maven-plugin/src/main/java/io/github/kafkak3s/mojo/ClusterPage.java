@@ -14,16 +14,17 @@ import java.util.function.Supplier;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * Fills a documentation page with the names of the project's cluster.
+ * Adapts a documentation page to the project's cluster by replacing the example names with the real
+ * ones.
  *
  * @param page the page name, for example {@code replace-a-disk}
- * @param environment the selected environment, or null if there is only one
- * @param pod the affected pod, or null to use an example pod
+ * @param environment the selected environment, or null if none is selected
+ * @param pod the pod that the commands apply to, or null to use a default pod
  */
 record ClusterPage(BuildModule module, String page, String environment, String pod) {
   /**
-   * Returns the module's generated clusters. Uses the committed manifests, because those are
-   * deployed, and compiles kafka.yaml only if none exist yet.
+   * Returns the module's generated clusters. The committed manifests are preferred, because they
+   * describe what is deployed. If there are none yet, kafka.yaml is compiled instead.
    */
   static List<CommittedManifests> findGeneratedClusters(CompileStep step) {
     Findings ignored = new Findings();
@@ -39,8 +40,8 @@ record ClusterPage(BuildModule module, String page, String environment, String p
   }
 
   /**
-   * Returns a runbook, or the commands of a rule page, adapted to the selected cluster. Other pages
-   * are returned unchanged, without reading the clusters.
+   * Adapts a page to the selected cluster. A runbook is adapted throughout, and a rule page only in
+   * its commands. Other pages are returned unchanged, without reading the clusters.
    */
   String fillInClusterNames(String text, Supplier<List<CommittedManifests>> clusters)
       throws MojoFailureException {

@@ -50,7 +50,7 @@ record CompileStep(
   /** The default output directory, relative to the project. */
   static final String OUTPUT_DIRECTORY = "deploy";
 
-  /** Creates a step from a goal's parameters. Null selects the default. */
+  /** Creates a step from a goal's parameters. A null argument selects that parameter's default. */
   CompileStep(BuildModule module, File file, File outputDirectory, String environment) {
     this(module, file, module.paths().resolve(outputDirectory, OUTPUT_DIRECTORY), environment);
   }
@@ -66,8 +66,8 @@ record CompileStep(
   }
 
   /**
-   * Returns a copy that applies all plugin updates that do not restart pods. Used by goals that
-   * write manifests.
+   * Returns a copy that adopts the defaults of the current plugin version, except those that would
+   * restart pods. Used by goals that write manifests.
    */
   CompileStep withPluginUpdates() {
     return new CompileStep(
@@ -118,9 +118,9 @@ record CompileStep(
   }
 
   /**
-   * Returns the artifact id of another module that owns this kafka.yaml, meaning that it contains
-   * the file and configures it in its POM. Returns empty if this module contains the file or
-   * already has manifests for it.
+   * Returns the artifact ID of the module that owns this kafka.yaml, if that is another module. The
+   * owner is the module that contains the file and configures it in its POM. Returns empty if this
+   * module contains the file or already has manifests for it.
    */
   Optional<String> findOwningModule() {
     if (!isFileConfigured || file.startsWith(paths().base())) {
@@ -140,12 +140,11 @@ record CompileStep(
         .map(MavenProject::getArtifactId);
   }
 
-  /** Reads a bundle as if it were written to the output directory. */
+  /** Parses a compiled bundle, using the file names that it would have in the output directory. */
   ManifestSet readManifests(Bundle bundle) {
     return ManifestSet.of(bundle, outputName() + "/" + bundle.directory(), new Findings());
   }
 
-  /** Returns the store that reads and writes the output directory. */
   BundleStore store() {
     return new BundleStore(outputDirectory, outputName());
   }
@@ -157,7 +156,10 @@ record CompileStep(
     return store().compare(files, findings);
   }
 
-  /** Compares the compiled files with the output directory, and fails if it cannot be read. */
+  /**
+   * Compares the compiled files with the output directory, and fails if the directory cannot be
+   * read.
+   */
   Comparison compareWithOutputDirectory(Compilation compilation) throws MojoFailureException {
     Findings findings = new Findings();
     Optional<Comparison> comparison = compareWithOutputDirectory(compilation, findings);
@@ -266,8 +268,8 @@ record CompileStep(
   }
 
   private boolean hasBundles(Findings findings) {
-    // When the output directory is compared with an empty set of bundles, every generated directory
-    // in it is reported as obsolete.
+    // Compare the output directory with an empty output. Every generated bundle on disk is then
+    // reported as obsolete (GONE), which shows whether there are any.
     return store().compare(new GeneratedOutput(List.of(), "", true), findings).stream()
         .flatMap(comparison -> comparison.driftedFiles().stream())
         .anyMatch(item -> item.state() == FileState.GONE);

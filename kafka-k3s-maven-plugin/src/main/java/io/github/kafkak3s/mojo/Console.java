@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
 
-/** Prints the findings about one input to the Maven log. */
+/** Prints findings to the Maven log. */
 record Console(BuildModule module, FindingText text) {
   Console(BuildModule module) {
     this(

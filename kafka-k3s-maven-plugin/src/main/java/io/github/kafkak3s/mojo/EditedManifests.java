@@ -27,8 +27,8 @@ final class EditedManifests {
   private EditedManifests() {}
 
   /**
-   * Returns the source of each edited value, in file order. A source is a kafka.yaml field or a
-   * copied file.
+   * Returns where each edited value was generated from, in file order. Each result is the location
+   * of a kafka.yaml field or the path of a copied file.
    *
    * @param output the output directory, relative to the project
    * @param prefix the prefix that the console adds to project-relative paths
@@ -56,7 +56,7 @@ final class EditedManifests {
     return List.copyOf(fields);
   }
 
-  /** Reports the kafka.yaml location of each value that differs in a file. */
+  /** Passes the kafka.yaml location of each edited value in a generated file to the consumer. */
   private static void reportEditLocations(Item item, SourceMap origins, Consumer<Place> found) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
@@ -82,8 +82,9 @@ final class EditedManifests {
   }
 
   /**
-   * Reports the JSON pointer and text of each differing value. Multi-line values are compared line
-   * by line. A node is null if only the other file has the value.
+   * Passes the JSON pointer and text of each value that differs between two YAML trees to the
+   * consumer. Multi-line values are compared line by line. One of the two nodes may be null if the
+   * value exists in only one tree.
    */
   private static void compare(YamlNode one, YamlNode other, BiConsumer<String, String> found) {
     if (one == null || other == null) {

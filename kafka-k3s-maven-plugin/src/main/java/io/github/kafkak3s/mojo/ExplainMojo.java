@@ -16,9 +16,11 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Prints the documentation of a rule (problem, example, consequence, fix, and when to suppress it)
- * or a page of the manual. If the project has a cluster, the commands in the page use its names,
- * ports and settings. Does not require a Maven project or network access.
+ * Prints the documentation of a lint rule, or a page of the manual. A rule's documentation
+ * describes the problem and its consequence, gives an example, and explains how to fix the problem
+ * and when to suppress the rule. If the project defines a cluster, the example commands are adapted
+ * to that cluster's names, ports and settings. This goal does not require a Maven project or
+ * network access.
  */
 @Mojo(name = "explain", requiresProject = false, aggregator = true, threadSafe = true)
 public final class ExplainMojo extends AbstractClusterMojo {
@@ -33,13 +35,16 @@ public final class ExplainMojo extends AbstractClusterMojo {
   private String page;
 
   /**
-   * The affected pod, used in the page's commands. Default: a controller pod, such as
-   * {@code kafka-2}.
+   * The name of the pod that the printed commands should apply to, for example the pod whose disk
+   * has failed. Defaults to a controller pod, such as {@code kafka-2}.
    */
   @Parameter(property = "pod")
   private String pod;
 
-  /** The directory that contains the committed manifests. Default: {@code deploy}. */
+  /**
+   * The directory that contains the generated manifests, relative to the project directory.
+   * Defaults to {@code deploy}.
+   */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
@@ -93,7 +98,10 @@ public final class ExplainMojo extends AbstractClusterMojo {
     return clusters.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Prints the text even with {@code -q}, because printing it is the purpose of this goal. */
+  /**
+   * Prints the text even if Maven runs in quiet mode ({@code -q}), because the text is the only
+   * result of this goal.
+   */
   private void print(String text) {
     text.lines().forEach(getLog().isInfoEnabled() ? getLog()::info : Console.stdout()::println);
   }

@@ -18,8 +18,9 @@ final class FailsafeFlags {
   private FailsafeFlags() {}
 
   /**
-   * Returns whether integration tests run despite {@code -DskipTests}. They do with Failsafe 3.6.0
-   * and later (SUREFIRE-823). An unspecified version is assumed to be recent.
+   * Returns whether integration tests run despite {@code -DskipTests}, which is the case with
+   * Failsafe 3.6.0 and later (SUREFIRE-823). If the POM does not specify a version, a recent
+   * version is assumed.
    */
   static boolean ignoresSkipTests(MavenProject project) {
     Plugin failsafe = project.getPlugin(FAILSAFE);

@@ -83,7 +83,8 @@ record FixTask(CompileStep step, LintOptions options) {
       log.info(step.displayFile() + ": nothing to fix automatically");
       return;
     }
-    // Keep the byte order mark, which is not part of the text. UTF-16 files become UTF-8.
+    // Add the byte order mark again, because decoding removed it. The file is always written as
+    // UTF-8, even if it was UTF-16.
     String mark = YamlSource.byteOrderMarkLength(bytes) > 0 ? "\uFEFF" : "";
     replace(file, (mark + fixed.text()).getBytes(StandardCharsets.UTF_8));
     for (Finding finding : fixed.findings()) {

@@ -9,7 +9,7 @@ final class Foreground {
   private Foreground() {}
 
   /**
-   * Prints how to stop the goal, then waits.
+   * Prints instructions for stopping the goal, then waits until the user stops it or the task ends.
    *
    * @return true if the user stopped the goal, false if the task ended by itself
    */

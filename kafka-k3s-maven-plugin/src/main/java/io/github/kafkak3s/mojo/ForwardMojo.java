@@ -24,28 +24,31 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Makes the running cluster reachable from the local machine until you press Enter or Ctrl-C. Runs
- * {@code kubectl port-forward} for each broker and provides a local bootstrap address. Clients
- * connect with {@code target/kafka-k3s/forward/client.properties}; the local connection does not
- * use TLS. Requires only permission to forward ports and to read the user's Secret.
+ * Forwards local ports to a Kafka cluster that runs in Kubernetes, so that clients on your machine
+ * can connect to it. The goal runs {@code kubectl port-forward} for each broker, prints the local
+ * bootstrap address, and keeps running until you press Enter or Ctrl-C. It writes the client
+ * configuration to {@code target/kafka-k3s/forward/client.properties}. Clients connect to the local
+ * ports without TLS. In Kubernetes, you only need permission to get and list pods, to forward
+ * ports, and to read the Secret of the Kafka user.
  */
 @Mojo(name = "forward", requiresProject = false, threadSafe = true)
 public final class ForwardMojo extends AbstractClusterMojo {
   @Inject
   private RepositorySystem repositorySystem;
 
-  /** The kubectl context to use. Default: the current context. */
+  /** The kubectl context to use. Defaults to the current context. */
   @Parameter(property = "kafka-k3s.context")
   private String context;
 
   /**
-   * The kafka.yaml user that clients authenticate as. Default: the only user, if there is exactly
-   * one.
+   * The name of the Kafka user that clients authenticate as. The user must be defined in
+   * kafka.yaml. You can omit this parameter if kafka.yaml defines only one user, or if the listener
+   * does not require authentication.
    */
   @Parameter(property = "kafka-k3s.user")
   private String user;
 
-  /** The local port of the first broker. The other brokers use the following ports. */
+  /** The local port for the first broker. Each additional broker uses the next higher port. */
   @Parameter(property = "kafka-k3s.forward.port", defaultValue = "9092")
   private String forwardPort;
 

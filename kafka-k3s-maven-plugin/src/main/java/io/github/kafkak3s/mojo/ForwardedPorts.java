@@ -33,7 +33,7 @@ final class ForwardedPorts implements AutoCloseable {
    * @param tls the file with the TLS settings for connecting to the brokers
    * @param port the local port of the first broker
    * @param kubectl the kubectl command, with the options that select the namespace
-   * @param output receives a line whenever a broker becomes reachable or unreachable
+   * @param output receives a log message whenever a broker becomes reachable or unreachable
    */
   static ForwardedPorts start(
       List<Path> classPath,

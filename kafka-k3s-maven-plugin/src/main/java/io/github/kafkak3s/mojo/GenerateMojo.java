@@ -20,24 +20,27 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Compiles kafka.yaml to Kubernetes manifests and writes the files that changed. Run this goal
- * manually and commit the result; bind {@code check} to the build instead. Writes nothing unless
- * everything compiles. Does not require a Maven project.
+ * Compiles kafka.yaml into Kubernetes manifests and writes the files that have changed. If
+ * compilation fails, no files are written. Run this goal manually and commit its output. Do not
+ * bind it to a build phase; bind the {@code check} goal instead. This goal does not require a Maven
+ * project.
  */
 @Mojo(name = "generate", requiresProject = false, threadSafe = true)
 public final class GenerateMojo extends AbstractClusterMojo {
   /**
-   * The output directory, relative to the project. Each cluster or environment gets its own
-   * subdirectory. Only files that have this plugin's header are overwritten or removed. Default:
-   * {@code deploy}.
+   * The directory to write the manifests to, relative to the project directory. Defaults to {@code
+   * deploy}. Each cluster or environment gets its own subdirectory. The goal overwrites or deletes
+   * a manifest only if it starts with the header comment that marks it as generated.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * Comma-separated rule ids of breaking changes to write anyway, for example {@code KK9502}. Set
-   * it on the command line for a single change, not in a POM. The manifests record the accepted
-   * changes, so that reviewers see them and {@code check} also accepts them.
+   * The breaking changes to allow, as a comma-separated list of rule IDs, for example {@code
+   * KK9502}. By default, the goal refuses to write a change that would break the running cluster.
+   * Set this parameter on the command line for one specific change, rather than in the POM. The
+   * accepted changes are recorded in the manifests, so that reviewers can see them and the {@code
+   * check} goal accepts them too.
    */
   @Parameter(property = "kafka-k3s.accept")
   private Set<String> accept;
@@ -47,7 +50,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
   private boolean skipGenerate;
 
   /**
-   * Writes manifests even if {@code lint} finds errors in them. Also skips the {@code lint} goal.
+   * Skips linting, so that the manifests are written even if they contain lint errors. The same
+   * command-line property also skips the {@code lint} goal.
    */
   @Parameter(property = "kafka-k3s.lint.skip", defaultValue = "false")
   private boolean skipLint;
@@ -95,7 +99,8 @@ public final class GenerateMojo extends AbstractClusterMojo {
     try {
       step.failOnErrors(transitions);
     } catch (MojoFailureException e) {
-      // The user needs the manual steps to decide whether to accept a breaking change.
+      // Print the manual steps even though the goal fails, because the user needs them to decide
+      // whether to accept a breaking change.
       output.printSteps(false);
       throw new MojoFailureException(e.getMessage() + output.undeployedClusterHint(transitions), e);
     }

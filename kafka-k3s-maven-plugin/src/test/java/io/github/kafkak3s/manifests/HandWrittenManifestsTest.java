@@ -75,7 +75,8 @@ class HandWrittenManifestsTest {
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, node.logDirectories().get(0).kind());
     assertEquals(Optional.of("local-path"), node.logDirectories().get(0).storageClass());
     assertFalse(node.logDirectories().get(0).isVolumeRoot());
-    // Kafka's default applies, because environment variables replace the image's default file.
+    // Kafka's default applies, because the image ignores its own default properties file once
+    // properties are set through environment variables.
     assertEquals(Optional.of(3L), node.effective().number("offsets.topic.replication.factor"));
   }
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests how host names resolve from the pods of a bundle. */
 class HostNamesTest {
   /**
-   * The namespace, a Service and the StatefulSet are all named "kafka", and one pod has its own
-   * Service.
+   * Manifests in which the namespace, a Service and the StatefulSet are all named "kafka". One pod
+   * also has its own Service.
    */
   private static final String ONE_NAME = """
       apiVersion: v1

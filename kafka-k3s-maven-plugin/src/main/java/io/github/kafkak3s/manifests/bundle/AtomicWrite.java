@@ -37,8 +37,8 @@ final class AtomicWrite {
   private int planned;
 
   /**
-   * Writes temporary files, renames them, then removes stale files. After an exception, the
-   * accessors report the progress made.
+   * Writes all content to temporary files, renames them to their targets, and then removes stale
+   * files. If an exception is thrown, the accessors of this class report how far the write got.
    */
   void perform(Comparison comparison) throws IOException {
     List<Comparison.Item> items =
@@ -86,7 +86,10 @@ final class AtomicWrite {
     return current;
   }
 
-  /** Returns "written" or "removed": the operation on the current file, for error messages. */
+  /**
+   * Returns the operation on the current file, either "written" or "removed", for use in error
+   * messages.
+   */
   String action() {
     return action;
   }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sorts the keys of a Kubernetes object into reading order: kind, name, behaviour, details. One
- * ranking covers all kinds. Unranked keys come last, alphabetically. Maps with user-defined keys
- * keep their original order.
+ * Sorts the keys of a Kubernetes object into a readable order: first the kind and name, then the
+ * keys that define behaviour, then the details. The same order is used for all kinds. Keys that are
+ * not in the list come last, alphabetically. Maps with user-defined keys keep their original order.
  */
 public final class CanonicalOrder {
   private static final String READING_ORDER =

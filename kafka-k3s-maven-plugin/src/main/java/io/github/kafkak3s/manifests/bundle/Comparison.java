@@ -6,16 +6,17 @@ import java.util.List;
 /**
  * The result of comparing the output directory with the compiled files.
  *
- * @param files the compiled files and related files on disk, in write order: each bundle with its
- *     kustomization last, then {@code images.txt}, then surplus files
+ * @param files the compiled files and the related files on disk, in write order: the files of each
+ *     bundle with its kustomization last, then {@code images.txt}, then the files that exist only
+ *     on disk
  */
 public record Comparison(List<Item> files) {
   /**
    * The comparison result for one file or directory.
    *
    * @param name the path to show in messages: relative to the project, with {@code /} as separator
-   * @param state the result of the comparison
-   * @param text the compiled content, or an empty string if the file is not compiled
+   * @param text the compiled content, or an empty string if the file is not part of the compiled
+   *     output
    */
   public record Item(Path path, String name, FileState state, String text) {}
 

@@ -87,7 +87,8 @@ final class DiskComparison {
           attributes.isPresent() ? stateOf(path, name, text, false) : FileState.MISSING;
       compiled.add(new Comparison.Item(path, name, state, text));
       if (!present.remove(file) && state != FileState.MISSING) {
-        // On a case-insensitive file system, the listing may spell the same file differently.
+        // Ignore case, because a case-insensitive file system may list the same file with different
+        // capitalization.
         present.removeIf(file::equalsIgnoreCase);
       }
     }
@@ -155,7 +156,7 @@ final class DiskComparison {
     }
     byte[] expected = text.getBytes(StandardCharsets.UTF_8);
     if (attributes.size() != expected.length) {
-      // Git for Windows checks files out with CRLF line endings.
+      // Also accept CRLF line endings, because Git for Windows converts to them on checkout.
       expected = text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
     }
     boolean isEqual =

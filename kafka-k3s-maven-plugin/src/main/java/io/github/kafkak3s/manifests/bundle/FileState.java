@@ -47,7 +47,10 @@ public enum FileState {
     this.description = description;
   }
 
-  /** Returns a description of the state, worded to follow the file name in a message. */
+  /**
+   * Returns a description of the state that follows the file name in a message, such as "is
+   * missing".
+   */
   public String description() {
     return description;
   }

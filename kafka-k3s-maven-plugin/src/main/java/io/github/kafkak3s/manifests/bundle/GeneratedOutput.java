@@ -14,8 +14,8 @@ import java.util.Set;
  */
 public record GeneratedOutput(List<Bundle> bundles, String images, boolean complete) {
   /**
-   * The name of the image list. It has no generated-file header, because K3s would try to pull that
-   * line as an image.
+   * The name of the file that lists the container images. This file has no generated-file header,
+   * because K3s would try to pull the header line as an image.
    */
   public static final String IMAGES = "images.txt";
 

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Processes bundles in parallel and delivers the results in input order. */
+/** Processes items, such as bundles, in parallel and delivers the results in input order. */
 public final class OrderedParallel {
-  /** The batch size. It bounds memory use when there are very many bundles. */
+  /** The number of items per batch, which limits memory use when there are many bundles. */
   private static final int MAX_HELD = 64;
 
   private OrderedParallel() {}

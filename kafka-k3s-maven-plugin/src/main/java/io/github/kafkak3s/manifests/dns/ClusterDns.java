@@ -40,7 +40,7 @@ public final class ClusterDns {
   }
 
   /**
-   * One possible interpretation of a host name as pod, Service and namespace.
+   * One way to split a host name into pod, Service and namespace.
    *
    * @param pod the DNS label before the Service name, or an empty string
    * @param isNamed whether the namespace comes from the host name instead of the pod's search
@@ -64,7 +64,10 @@ public final class ClusterDns {
     }
   }
 
-  /** Resolves a host from inside a specific pod, whose own names are in its {@code /etc/hosts}. */
+  /**
+   * Resolves a host as a specific pod would, including the pod's own names in its {@code
+   * /etc/hosts}.
+   */
   public ResolvedHost resolve(String host, PodIdentity from) {
     String own = from.hostName().orElse("");
     String full = own + "." + from.workload().subdomain() + ".";
@@ -77,8 +80,8 @@ public final class ClusterDns {
   }
 
   /**
-   * Resolves a host from inside any pod of a workload. The per-pod names of a StatefulSet are not
-   * treated as local.
+   * Resolves a host as every pod of a workload would. The host name of an individual StatefulSet
+   * pod is not looked up in {@code /etc/hosts}, because only that pod has such an entry.
    */
   public ResolvedHost resolve(String host, Workload from) {
     for (var alias : from.podSpec().itemsAt("hostAliases")) {
@@ -94,7 +97,7 @@ public final class ClusterDns {
         : resolve(host, from.object().namespace());
   }
 
-  /** Resolves a host from a namespace, ignoring {@code /etc/hosts} entries. */
+  /** Resolves a host as a pod in the given namespace would, ignoring {@code /etc/hosts} entries. */
   public ResolvedHost resolve(String host, String namespace) {
     switch (HostForm.of(host)) {
       case LOOPBACK:
@@ -303,7 +306,6 @@ public final class ClusterDns {
     return "cluster.local";
   }
 
-  /** Looks up a Service by namespace and name. */
   public Optional<Service> service(String namespace, String name) {
     for (Service service : services) {
       if (service.name().equals(name)

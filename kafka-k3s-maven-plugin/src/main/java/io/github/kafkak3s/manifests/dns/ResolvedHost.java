@@ -35,15 +35,15 @@ public record ResolvedHost(
     HOSTS_FILE,
     /** A Service. Resolves to the cluster IP, or to the pod IPs if the Service is headless. */
     SERVICE,
-    /** A pod, qualified with its governing Service. */
+    /** A pod name followed by the name of its governing Service, such as {@code kafka-0.kafka}. */
     POD,
     /** An unqualified pod name, which other pods cannot resolve. */
     BARE_POD,
     /** The host has the form of a pod name under a valid Service, but no such pod exists. */
     NO_SUCH_POD,
     /**
-     * The host is a pod name under the wrong Service: the Service is not the pod's
-     * {@code serviceName}, or does not select the pod.
+     * A pod name followed by the wrong Service name: the Service is not the pod's {@code
+     * serviceName}, or does not select the pod.
      */
     BELOW_OTHER_SERVICE,
     /** A pod or Service that exists in the bundle, but in a different namespace. */
@@ -53,7 +53,8 @@ public record ResolvedHost(
     /** A cluster DNS name whose Service or namespace may be defined outside the bundle. */
     NOT_IN_BUNDLE,
     /**
-     * A single-label name that matches no Service. It could only be a host on the local network.
+     * A name without dots that matches no Service. It can only refer to a host on the local
+     * network.
      */
     UNKNOWN_LABEL,
     /** A host outside the Kubernetes cluster, or a host that cannot be classified. */

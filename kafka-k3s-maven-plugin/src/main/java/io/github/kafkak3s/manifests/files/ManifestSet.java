@@ -51,7 +51,10 @@ public record ManifestSet(
     SortedMap<String, String> sharedFiles) {
   private static final String KUSTOMIZE = "kustomize.config.k8s.io";
 
-  /** The immutable fields of each kind. */
+  /**
+   * The fields that cannot be changed after an object is created, keyed by kind. Each value is a
+   * space-separated list of field paths.
+   */
   private static final Map<String, String> IMMUTABLE = Map.of(
       "DaemonSet", "spec/selector",
       "Deployment", "spec/selector",
@@ -124,8 +127,8 @@ public record ManifestSet(
         object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
     applied.removeIf(object -> isOwnedByController(object, ids));
     SortedMap<String, String> texts = new TreeMap<>(listed.texts());
-    // Keep the source files of generated ConfigMaps: findings and suppression comments refer to
-    // them.
+    // Keep the source files of generated ConfigMaps, because findings and suppression comments
+    // refer to them.
     for (K8sObject object : kustomized.changed()) {
       for (YamlScalar value : object.node().scalarsAt("data")) {
         if (listed.data().containsKey(value.file())) {
@@ -167,14 +170,16 @@ public record ManifestSet(
   }
 
   /**
-   * Returns whether the manifests go through Kustomize, directly or through Flux or Argo CD.
-   * Kustomize parses more strictly than kubectl.
+   * Returns whether the manifests are built with Kustomize, either directly or by Flux or Argo CD.
+   * This matters because Kustomize parses YAML more strictly than kubectl.
    */
   public boolean usesKustomize() {
     return !kustomizations.isEmpty() || objects.stream().anyMatch(K8sObject::usesFlux);
   }
 
-  /** Returns whether a file is a kustomization, or a resource or patch that one of them lists. */
+  /**
+   * Returns whether a file is a kustomization, or a resource or patch that a kustomization lists.
+   */
   public boolean isReadByKustomize(String file) {
     return FileNames.isKustomization(file)
         || kustomizations.stream()
@@ -328,8 +333,8 @@ public record ManifestSet(
   }
 
   /**
-   * Returns whether the set is complete for a kind, meaning that no external resource may add
-   * objects of that kind.
+   * Returns whether this set contains every object of a kind. Returns false if a kustomization
+   * includes an unreadable source, such as a remote URL, that may add objects of that kind.
    */
   public boolean hasAll(String kind) {
     return kustomized.external().values().stream()

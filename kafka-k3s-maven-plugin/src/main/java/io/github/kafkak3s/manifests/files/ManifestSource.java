@@ -16,7 +16,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The files of one bundle, parsed on demand so that many bundles can be held in memory. */
+/**
+ * The files of one bundle. They are parsed on demand, to limit memory use when there are many
+ * bundles.
+ */
 public final class ManifestSource {
   private final String directory;
   private final SortedMap<String, Path> files;
@@ -26,7 +29,7 @@ public final class ManifestSource {
 
   private final Set<String> ignored;
 
-  /** File contents loaded for text search, decoded with one character per byte. */
+  /** The file contents that {@link #mentions} searches, decoded as ISO-8859-1. */
   private final Map<String, String> loaded = new ConcurrentHashMap<>();
 
   private Parsed shared;
@@ -65,9 +68,9 @@ public final class ManifestSource {
   }
 
   /**
-   * Loads the files into memory for text search.
+   * Loads the files into memory so that {@link #mentions} can search them.
    *
-   * @param left the remaining byte budget, shared by all bundles
+   * @param left the number of bytes that may still be loaded, shared by all bundles
    */
   void load(AtomicLong left) {
     files.forEach((name, path) -> {

@@ -50,7 +50,7 @@ public final class ManifestTree {
   /** The files that are only inputs to Kustomize generators. */
   private final Set<String> data = new HashSet<>();
 
-  /** The missing files and generator inputs that kustomizations reference but Git ignores. */
+  /** The Git-ignored files that kustomizations reference, whether or not the files exist. */
   private final Set<String> ignored = new HashSet<>();
 
   ManifestTree(Findings findings) {
@@ -60,9 +60,8 @@ public final class ManifestTree {
   /**
    * A directory that directly contains manifests.
    *
-   * @param path the directory's path
-   * @param files the display names of its files
-   * @param kustomizations the files referenced by each of its kustomizations; may be empty
+   * @param files the display names of the files in the directory
+   * @param kustomizations the files referenced by each kustomization in the directory; may be empty
    */
   private record Directory(Path path, Set<String> files, List<KustomizeFiles> kustomizations) {}
 
@@ -103,8 +102,8 @@ public final class ManifestTree {
         addBundle(name, covered, sources);
       }
     });
-    // Also add the remaining directories. They have no kustomization, or their kustomizations
-    // reference each other in a cycle, so that none is a root.
+    // Also add the remaining directories. Either they have no kustomization, or their
+    // kustomizations reference each other in a cycle and so have no root.
     directories.keySet().stream()
         .filter(name -> !parts.contains(name))
         .forEach(name -> addBundle(name, covered, sources));
@@ -187,8 +186,8 @@ public final class ManifestTree {
   }
 
   /**
-   * Adds the files that a kustomization does not list but that are next to listed files. Such files
-   * are reported as KK9005 and do not form a separate bundle.
+   * Adds the files that a kustomization does not list but that are in the same directory as listed
+   * files. Such files are reported as KK9005 and do not form a separate bundle.
    */
   private void collectUnlisted(
       String name, String below, SortedMap<String, Path> of, Set<String> seen) {
@@ -226,7 +225,10 @@ public final class ManifestTree {
     }
   }
 
-  /** Resolves a display name against a directory. Returns empty if the name is not a valid path. */
+  /**
+   * Returns the file system path for a display name, given a directory whose path and display name
+   * are both known. Returns empty if the name is not a valid path.
+   */
   private static Optional<Path> path(Path directory, String name, String other) {
     try {
       String way = Path.of(name).relativize(Path.of(other)).toString();

@@ -55,7 +55,10 @@ public final class Manifests {
     return parse(directory, texts, Map.of(), Set.of(), findings);
   }
 
-  /** Parses manifests, with generator inputs and Git-ignored files as in {@link ListedFiles}. */
+  /**
+   * Parses manifests from file contents. See {@link ListedFiles} for the meaning of {@code data}
+   * and {@code ignored}.
+   */
   static ManifestSet parse(
       String directory,
       Map<String, String> texts,

@@ -22,7 +22,7 @@ public final class PluginFiles {
    */
   private static final String GITLAB = "gl-code-quality-report.json";
 
-  /** The prefixes that identify reports, with whitespace removed. */
+  /** The text that each kind of report starts with, after whitespace is removed. */
   private static final List<String> REPORT_PREFIXES = List.of(
       "{\"apiVersion\":\"kafka-k3s/lint/",
       "{\"apiVersion\":\"kafka-k3s/rehearsal/",

@@ -47,8 +47,8 @@ public final class SiblingBundles {
   private static final int MAX_SEARCHED_PER_NAME = 100;
 
   /**
-   * The maximum total number of objects that bundles import because the objects select their pods.
-   * The limit is divided equally among the bundles.
+   * The maximum total number of imported objects that select pods, such as NetworkPolicies. The
+   * limit is divided equally among the bundles.
    */
   private static final int MAX_IMPORTED = 10_000;
 
@@ -57,8 +57,8 @@ public final class SiblingBundles {
   private final Map<String, ManifestSource> withPods = new HashMap<>();
 
   /**
-   * The bundles that have no pods. The key is the nearest ancestor directory that contains, at any
-   * depth, a bundle with pods.
+   * The bundles that have no pods. Each is keyed by its nearest ancestor directory that contains a
+   * bundle with pods at any depth.
    */
   private final Map<String, List<ManifestSource>> parts = new HashMap<>();
 
@@ -72,7 +72,8 @@ public final class SiblingBundles {
   /**
    * An object that another bundle may import.
    *
-   * @param isFor tests whether the object applies to a workload's pods or namespace
+   * @param isFor a predicate that tests whether the object applies to a workload's pods or
+   *     namespace
    */
   private record Part(K8sObject object, Predicate<Workload> isFor) {}
 
@@ -213,7 +214,10 @@ public final class SiblingBundles {
     return above.isEmpty() || directory.equals(above) || directory.startsWith(above + "/");
   }
 
-  /** Returns the named object whose path shares the longest prefix with the bundle's directory. */
+  /**
+   * Returns the object with the given kind and name that is nearest to the bundle, meaning that its
+   * file path shares the longest prefix with the bundle's directory.
+   */
   private Optional<K8sObject> findNearestObject(
       ManifestSet set, String kind, String namespace, String name) {
     return named.computeIfAbsent(kind + "/" + name, key -> named(kind, name)).stream()

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the problems found during a Kustomize build and tracks its work budget. */
+/**
+ * Collects the problems found during a Kustomize build. Also tracks the work budget, which limits
+ * the time and memory that the build may use.
+ */
 final class BuildNotes {
   final Set<Kustomized.Problem> problems = new LinkedHashSet<>();
   final Set<Unresolved> unresolved = new LinkedHashSet<>();
@@ -21,7 +24,7 @@ final class BuildNotes {
   /**
    * Starts a build.
    *
-   * @param left the work budget, as the number of strings that the build may write
+   * @param left the work budget, in units of roughly one processed value or byte
    */
   BuildNotes(long left) {
     this.left = left;

@@ -29,8 +29,8 @@ final class BuiltResource {
   final List<K8sObject> before = new ArrayList<>();
 
   /**
-   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or
-   * {@code nameSuffix}. Each value joins the affixes, with a slash before each affix.
+   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or {@code
+   * nameSuffix}. Each value is a concatenation in which every affix is preceded by a slash.
    */
   final Map<String, String> affixes = new HashMap<>();
 
@@ -52,7 +52,7 @@ final class BuiltResource {
     this.object = object;
   }
 
-  /** Returns the object with all transformations so far applied. */
+  /** Returns the object in its current state, with all transformations up to this point applied. */
   K8sObject object() {
     return object;
   }

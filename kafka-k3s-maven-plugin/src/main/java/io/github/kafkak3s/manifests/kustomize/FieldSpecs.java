@@ -27,7 +27,10 @@ record FieldSpecs(List<YamlNode> specs) {
       "PodTemplate", "template/spec/",
       "CronJob", "spec/jobTemplate/spec/template/spec/");
 
-  /** Returns the built-in and the layer's custom field specs for the given transformers. */
+  /**
+   * Returns the field specs of the given transformers, including both the built-in specs and those
+   * that the layer configures.
+   */
   static FieldSpecs of(Layer layer, String... uses) {
     Map<Object, YamlNode> specs = new LinkedHashMap<>();
     for (String use : uses) {
@@ -50,11 +53,11 @@ record FieldSpecs(List<YamlNode> specs) {
   }
 
   /**
-   * Applies an edit to the matching fields of an object.
+   * Applies an edit to the fields of an object that match these specs.
    *
-   * @param key supplies the source location for keys added by the kustomization; null to never
+   * @param key the YAML node whose source location is given to newly created keys, or null to never
    *     create fields
-   * @param edit the edit, which receives an empty map for a newly created field
+   * @param edit the edit to apply, which receives an empty map for a newly created field
    */
   void editMatchingFields(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {
     for (YamlNode spec : specs) {

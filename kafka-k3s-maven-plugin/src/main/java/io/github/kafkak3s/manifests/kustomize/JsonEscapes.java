@@ -2,17 +2,18 @@ package io.github.kafkak3s.manifests.kustomize;
 
 import java.util.regex.Pattern;
 
-/** Prepares text that kubectl or Kustomize reads as JSON for the YAML parser. */
+/** Converts JSON input so that the YAML parser reads it the same way as kubectl or Kustomize. */
 public final class JsonEscapes {
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:(/)|.)");
 
   private JsonEscapes() {}
 
   /**
-   * Replaces each escaped slash, which is valid in JSON but not in YAML 1.1, if the text is read as
-   * JSON. Kustomize reads only JSON patches that way, and kubectl reads only objects.
+   * Replaces each escaped slash with a plain slash if the text would be read as JSON. The escape is
+   * valid in JSON but not in YAML 1.1. Kustomize reads only JSON patches (arrays) as JSON, and
+   * kubectl reads only JSON objects as JSON.
    *
-   * @param isForKustomize whether Kustomize reads the text
+   * @param isForKustomize true if Kustomize reads the text, false if kubectl does
    */
   public static String forYaml(String text, boolean isForKustomize) {
     boolean isJson = text.contains("\\/")

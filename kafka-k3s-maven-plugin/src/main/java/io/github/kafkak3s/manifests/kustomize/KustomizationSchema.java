@@ -47,7 +47,10 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
         && list.items().stream().noneMatch(item -> item.textAt().isEmpty());
   }
 
-  /** Returns the fields with canonical capitalization, omitting invalid and null fields. */
+  /**
+   * Validates a kustomization and returns its fields. Field names are converted to their canonical
+   * capitalization, and invalid and null fields are omitted.
+   */
   YamlMap read(YamlMap written) {
     YamlMap fields = onlyListsResources(written)
         ? written

@@ -55,7 +55,7 @@ public final class KustomizeBuild {
       Map<String, List<K8sObject>> objects, ListedFiles files, Collection<K8sObject> all) {
     this.objects = objects;
     this.files = files;
-    // Allow the output to be a few times larger than the input.
+    // Size the work budget so that the output can be a few times larger than the input.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
         + files.data().values().stream().mapToLong(bytes -> bytes.length).sum();
     this.notes = new BuildNotes(4 * size + 100_000);
@@ -84,7 +84,8 @@ public final class KustomizeBuild {
    */
   public Result build(String directory, Set<String> listed) {
     List<K8sObject> roots = new ArrayList<>(kustomizations.values());
-    // Included kustomizations sort last. They are built as roots only if they form a cycle.
+    // Sort included kustomizations last, so that they are built as roots only if they form a cycle
+    // and no other root has built them.
     roots.sort(Comparator.comparing((K8sObject root) -> listed.contains(directory(root)))
         .thenComparing(root -> !directory(root).equals(directory)));
     List<BuiltResource> resources = new ArrayList<>();
@@ -102,7 +103,8 @@ public final class KustomizeBuild {
     List<K8sObject> unlisted = new ArrayList<>();
     objects.values().forEach(unlisted::addAll);
     unlisted.removeAll(taken);
-    // If the build exceeded its budget, use the remaining listed objects unchanged.
+    // Some listed objects were not reached if the build exceeded its work budget, so add them
+    // unchanged.
     unlisted.removeIf(
         each -> listed.contains(each.file()) && resources.add(new BuiltResource(each)));
     return buildResult(resources, unlisted);
@@ -196,7 +198,8 @@ public final class KustomizeBuild {
           other == null ? "add the directory, or remove the line" : "remove the line");
       layer.isIncomplete = true;
     } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST)) {
-      // Limit exponential growth: ten levels that each include the next twice yield 1,024 copies.
+      // Stop here to prevent exponential growth. For example, ten levels that each include the next
+      // level twice would produce 1,024 copies.
       layer.addExternal(path, "so many nested kustomizations", new Kustomized.External("", ""));
     } else {
       if (other.is("Component") != isComponent) {
@@ -217,8 +220,9 @@ public final class KustomizeBuild {
   }
 
   /**
-   * Adds a transformer configuration. Redeclaring a field for one kind may stop Kustomize from
-   * changing it in other kinds, so that case is marked as unresolved.
+   * Adds a transformer configuration to the layer. If the configuration declares a built-in
+   * metadata field again for one kind, Kustomize may stop changing that field in other kinds, so
+   * the objects are marked as unresolved.
    */
   private void configure(YamlNode configuration, Layer layer) {
     layer.configurations.add(configuration);

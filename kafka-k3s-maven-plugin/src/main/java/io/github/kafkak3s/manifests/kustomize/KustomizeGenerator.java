@@ -21,14 +21,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Evaluates one entry of {@code configMapGenerator} or {@code secretGenerator}. ConfigMap values
- * are located in their source file. Secret values are located in the kustomization, so that
- * findings never show lines of a secret file.
+ * Evaluates one entry of {@code configMapGenerator} or {@code secretGenerator}. The source location
+ * of a ConfigMap value is its input file. The source location of a Secret value is the
+ * kustomization, so that findings never quote a file that contains secrets.
  */
 final class KustomizeGenerator {
   private static final List<String> DATA = List.of("data", "binaryData");
 
-  /** Kustomize wraps base64 at this line length, and the line breaks affect the hash. */
+  /**
+   * The line length at which Kustomize wraps base64 values. The line breaks affect the content
+   * hash.
+   */
   private static final int LINE = 70;
 
   private final Layer layer;
@@ -172,7 +175,8 @@ final class KustomizeGenerator {
   }
 
   /**
-   * Adds or merges the object. Its name is hashed only if none of its generators disables hashing.
+   * Adds the object to the layer, or merges it into an existing object. The name gets a hash suffix
+   * only if none of the object's generators disables the suffix.
    */
   private void addOrMerge(K8sObject object, boolean isHashed) {
     String behavior = entry.textAt("behavior");

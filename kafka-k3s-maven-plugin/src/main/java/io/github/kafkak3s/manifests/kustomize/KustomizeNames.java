@@ -49,8 +49,8 @@ final class KustomizeNames {
   }
 
   /**
-   * Returns a reference updated to the target's current name. The reference is a name, or a map
-   * with name and namespace.
+   * Returns a reference with the name replaced by the current name of the referenced object. A
+   * reference is either a plain name or a map with a name and a namespace.
    */
   private YamlNode updatedReference(BuiltResource referrer, YamlNode kind, YamlNode reference) {
     String name = reference instanceof YamlMap ? reference.textAt("name") : reference.textAt();

@@ -189,9 +189,10 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
   }
 
   /**
-   * Normalizes an operation to strict RFC 6902. Kustomize is more lenient: it replaces absent keys,
-   * ignores text before the first slash, treats a missing value as null and {@code yes} as true,
-   * and counts negative indexes from the end.
+   * Converts a JSON patch operation to its strict RFC 6902 equivalent. Kustomize is more lenient
+   * than the RFC: it allows replacing a missing key, ignores path text before the first slash,
+   * treats a missing value as null and {@code yes} as true, and counts negative indexes from the
+   * end.
    */
   private static YamlNode toStrictOperation(YamlNode operation, YamlNode object) {
     String written = operation.textAt("path");

@@ -27,10 +27,12 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\$|\\$\\(([^()]*+)\\)");
 
   /**
-   * A traversal of a field path that edits the values it reaches.
+   * A traversal that follows a field path and edits the values at its end.
    *
-   * @param made supplies the source location for created fields; null to never create fields
-   * @param isExact whether {@code [name=a]} is an exact match, as in a source, instead of a pattern
+   * @param made the YAML node whose source location is given to newly created fields, or null to
+   *     never create fields
+   * @param isExact whether a filter such as {@code [name=a]} requires an exact match, as it does in
+   *     a replacement's source, rather than a regular expression match
    */
   private record Walk(YamlScalar made, boolean isExact, UnaryOperator<YamlNode> edit) {
     /**
@@ -271,8 +273,8 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   }
 
   /**
-   * Returns whether the text keeps the type of a null, boolean or number field. Annotations accept
-   * any text.
+   * Returns whether replacing a field's value with the given text preserves its type (null, boolean
+   * or number). Always returns true for annotations, which accept any text.
    */
   private static boolean keepsFieldType(YamlScalar old, YamlScalar path, String text) {
     return path.text().startsWith("metadata.annotations")

@@ -38,8 +38,8 @@ record KustomizeTarget(YamlNode target) {
    * @throws IllegalArgumentException if the expression is invalid or too complex
    */
   static boolean matches(String pattern, String text) {
-    // Alternations and counted groups can backtrack without reading input, bypassing the step
-    // limit.
+    // Reject complex patterns up front. Alternations and counted groups can backtrack without
+    // reading any input, so the step limit would not stop them.
     if (pattern.length() + text.length() > 1_000
         || pattern.chars().filter(c -> c == '|' || c == '(').count() > 30
         || pattern.contains("){")) {

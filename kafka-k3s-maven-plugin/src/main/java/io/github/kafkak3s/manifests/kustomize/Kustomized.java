@@ -11,12 +11,14 @@ import java.util.Set;
  * The result of evaluating the kustomizations of a bundle.
  *
  * @param changed the objects that differ from their source files
- * @param unfollowed the objects with changes that could not be evaluated, each with the cause
+ * @param unfollowed the objects with changes that could not be evaluated, mapped to the cause
  * @param unresolved all constructs that could not be evaluated, in kustomization order
- * @param external the unresolved constructs that add objects, each with its source
- * @param unknown the generated objects whose keys are unknown; they are still applied
+ * @param external the unresolved constructs that add objects, mapped to the source of those objects
+ * @param unknown the generated ConfigMaps and Secrets whose keys are unknown; they are still
+ *     applied
  * @param unlisted the objects in files that no kustomization lists; they are not applied
- * @param unmatchedPatches the patches without a matching object, which may target external objects
+ * @param unmatchedPatches the patches that match no known object; they may target objects from an
+ *     external source
  */
 public record Kustomized(
     Set<K8sObject> changed,
@@ -45,7 +47,7 @@ public record Kustomized(
   }
 
   /**
-   * A source of objects that cannot be read.
+   * A source of objects that the plugin cannot read, such as a remote URL or a Helm chart.
    *
    * @param name the URL, path or chart name; empty if the source has no name
    * @param kind the kind of the objects, or an empty string for any kind

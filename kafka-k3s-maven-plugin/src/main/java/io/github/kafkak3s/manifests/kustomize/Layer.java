@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The resources that a kustomization has accumulated so far. Its components modify the same layer.
+ * The resources that a kustomization has accumulated so far. A kustomization and its components
+ * share one layer.
  */
 final class Layer {
   final BuildNotes notes;
@@ -53,7 +54,10 @@ final class Layer {
     isIncomplete = true;
   }
 
-  /** Reports that an entry matches no object, unless the layer is incomplete. */
+  /**
+   * Reports that a kustomization entry matches no object. Reports nothing if the layer is
+   * incomplete, because the object may be in a resource that could not be read.
+   */
   void reportNoMatch(Kustomized.Effect effect, YamlNode where, String message, String help) {
     if (!isIncomplete) {
       notes.add(effect, where, message, help);

@@ -34,7 +34,10 @@ public record ListedFiles(
     return find(layer, directory, text, false).map(documents::get).orElse(List.of());
   }
 
-  /** Parses inline YAML, padded so that source locations point into the kustomization. */
+  /**
+   * Parses YAML that is embedded in a kustomization. The text is padded with blank lines and
+   * indentation, so that its source locations match the kustomization file.
+   */
   private static List<YamlNode> parseInline(Layer layer, YamlScalar scalar) {
     int line = scalar.placeOfLine(1).line();
     if (line > LAST_INLINE_LINE || !layer.notes.spendBudget(line / 10)) {

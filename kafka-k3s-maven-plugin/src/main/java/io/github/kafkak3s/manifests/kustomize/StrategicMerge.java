@@ -70,8 +70,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   }
 
   /**
-   * Returns whether all items have the merge key. Without it, Kustomize may fail, drop the item or
-   * drop the list, so the object is marked as unresolved.
+   * Returns whether all list items have the merge key. If an item lacks it, Kustomize may fail,
+   * drop the item or drop the list, so the object is marked as unresolved.
    */
   private boolean haveKeys(String field, String key, List<YamlNode> items) {
     List<YamlNode> without =
@@ -87,7 +87,10 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     return key.equals(ITSELF) ? item.textAt() : item.textAt(key);
   }
 
-  /** Returns the secondary merge key, which ports and topology spread constraints have. */
+  /**
+   * Returns the secondary merge key of a list item: {@code protocol} for a port, or {@code
+   * whenUnsatisfiable} for a topology spread constraint.
+   */
   private static String secondaryKey(YamlNode item) {
     return item.textAt("protocol") + item.textAt("whenUnsatisfiable");
   }
@@ -120,7 +123,7 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
       }
       return (old.isEmpty() ? list : (YamlList) base).with(merge(mergeKeyOf(field), old, items));
     }
-    // The new value inherits the old value's quotes: patching "3" with 1 yields a string.
+    // Kustomize keeps the quoting of the old value, so patching "3" with 1 produces the string "1".
     boolean isQuoted = base instanceof YamlScalar old
         && !old.isPlain()
         && (resource.keepsOriginalQuotes

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Functional updates of immutable YAML nodes. Unchanged nodes keep their identity and source
- * location, and inserted nodes keep the location they were defined at.
+ * Utilities that create modified copies of immutable YAML nodes. Unchanged nodes keep their
+ * identity and source location, and inserted nodes keep the location where they were defined.
  */
 final class YamlEdits {
   private YamlEdits() {}
@@ -93,10 +93,10 @@ final class YamlEdits {
   }
 
   /**
-   * Sets the value at a path and creates missing maps along it. A null value leaves the map
+   * Sets the value at a path, creating intermediate maps as needed. A null value leaves the map
    * unchanged.
    *
-   * @param key supplies the source location for created keys
+   * @param key the YAML node whose source location is given to newly created keys
    */
   static YamlMap set(YamlMap map, YamlScalar key, YamlNode value, String... path) {
     if (isNull(value)) {

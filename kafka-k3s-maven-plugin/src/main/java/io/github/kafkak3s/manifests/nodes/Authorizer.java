@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A Kafka node's authorization settings, as interpreted by {@code StandardAuthorizer}.
- *
- * @param options the node's configuration
- */
+/** A Kafka node's authorization settings, as interpreted by {@code StandardAuthorizer}. */
 public record Authorizer(Options options) {
   /** The config property that names the authorizer class. */
   public static final String CLASS = "authorizer.class.name";

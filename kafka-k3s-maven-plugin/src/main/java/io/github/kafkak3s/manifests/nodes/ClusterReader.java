@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Groups Kafka nodes into clusters. Nodes belong together if they share a workload, a
- * {@code kafka-k3s/cluster} label or a quorum member. If there is only one quorum, workloads
- * without quorum settings and brokers with wrong controller addresses are assigned to it.
+ * Groups Kafka nodes into clusters. Nodes belong to the same cluster if they share a workload, a
+ * {@code kafka-k3s/cluster} label or a quorum member. If the bundle has only one quorum, its
+ * cluster also includes workloads that have no quorum settings and brokers that have wrong
+ * controller addresses.
  */
 public final class ClusterReader {
 
@@ -92,9 +93,9 @@ public final class ClusterReader {
     }
 
     /**
-     * Returns whether this group may belong to the given controllers. This is the case if its
-     * quorum host names may be misspelt names of those controllers, or if neither group configures
-     * a quorum.
+     * Returns whether this group may be in the same cluster as the given controllers. This is the
+     * case if the group's quorum host names may be misspelt names of those controllers, or if
+     * neither group configures a quorum.
      */
     boolean mayReferTo(Group controllers) {
       if (!K8sObject.maybeSameNamespace(namespace, controllers.namespace)

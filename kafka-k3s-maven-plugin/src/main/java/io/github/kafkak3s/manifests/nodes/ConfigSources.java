@@ -85,9 +85,9 @@ final class ConfigSources {
   }
 
   /**
-   * Assumes that a custom image maps environment variables like the known images. If Bitnami's
-   * {@code KAFKA_CFG_} prefix is in use, plain {@code KAFKA_} variables count only if they name a
-   * Kafka property.
+   * Adds the properties that a custom image probably derives from environment variables, assuming
+   * that it follows the conventions of the known images. If Bitnami's {@code KAFKA_CFG_} prefix is
+   * in use, a plain {@code KAFKA_} variable counts only if it names a Kafka property.
    */
   private void addGuessedVariables(OptionsBuilder options) {
     boolean hasBoth = node.main().environment().all().stream()
@@ -155,8 +155,8 @@ final class ConfigSources {
   }
 
   /**
-   * Records as unresolved the first config file that the image may read but the bundle does not
-   * contain. Returns false if there is no such file.
+   * Looks for a properties file that the image may read from a mount whose content is not in the
+   * bundle. Records the first such file as unresolved, and returns whether there is one.
    */
   private boolean addHiddenFile(OptionsBuilder options) {
     for (String path : node.image().mountedPropertiesFiles()) {
@@ -173,8 +173,8 @@ final class ConfigSources {
   }
 
   /**
-   * If {@code listeners} is unset, the Apache and Confluent images derive it from the advertised
-   * ports and bind to 0.0.0.0.
+   * Adds the default for {@code listeners}. If that property is unset, the Apache and Confluent
+   * images derive it from the advertised ports and bind to 0.0.0.0.
    */
   private void addDerivedListeners(OptionsBuilder options) {
     Optional<NodeOption> advertised = options.get("advertised.listeners");

@@ -26,7 +26,7 @@ public record DeletedLogDirectory(
       "-name", "-iname", "-path", "-regex", "-mtime", "-mmin", "-newer", "-size", "-empty",
       "-user");
 
-  /** Sample file names that represent the content of a log directory. */
+  /** Typical entries of a log directory, used to test whether a glob matches all of its content. */
   private static final List<String> CONTENT = List.of("orders-0", "meta.properties");
 
   /**

@@ -16,8 +16,8 @@ public final class DynamicQuorum {
 
   /**
    * Returns whether a Kafka node belongs to a dynamic quorum that this plugin generated. Such a
-   * node lists bootstrap servers. It may also keep a static voter list from before a scale-up, but
-   * that list has no more entries than the bootstrap server list.
+   * node sets {@code controller.quorum.bootstrap.servers}. It may also keep a static voter list
+   * from before a scale-up, but that list is never longer than the list of bootstrap servers.
    */
   public static boolean isUsedBy(KafkaNode node) {
     int voters =

@@ -11,13 +11,16 @@ import java.util.Optional;
  *
  * @param clusterId the cluster ID, if known
  * @param clusterIdPlace the location where the ID is set, or where it should be set
- * @param isRandom whether a new ID is generated on each start or in each pod
+ * @param isRandom whether a new cluster ID is generated on each start or in each pod
  * @param guard the safeguard that stops a controller from formatting an empty disk
  * @param place the location of the format step
  * @param words the arguments after {@code format}, if known
- * @param unwritten the file arguments that are not mounted and that the script writes only later
- * @param missing the properties file argument, if that file definitely does not exist
- * @param options the configuration that the command reads, if it differs from Kafka's own file
+ * @param unwritten the files that are passed as arguments but do not exist yet, because the script
+ *     writes them only later
+ * @param missing the path of the properties file passed to the command, if that file definitely
+ *     does not exist
+ * @param options the configuration that the command reads, if it differs from the file that Kafka
+ *     reads
  * @param container the container that runs the command, if any
  * @param target the node ID and directories that a script formats, if known
  */
@@ -35,7 +38,10 @@ public record FormatCommand(
     Optional<Container> container,
     Optional<FormatTarget> target) {
 
-  /** Returns the arguments after {@code format} as they are displayed, including unknown parts. */
+  /**
+   * Returns the arguments after {@code format} for use in messages, with placeholders for unknown
+   * parts.
+   */
   public List<String> arguments() {
     return words.stream().map(ShellText::toString).toList();
   }
@@ -67,7 +73,10 @@ public record FormatCommand(
   public enum Guard {
     /** No safeguard: the format command runs on every start. */
     NONE,
-    /** A format policy that allows formatting, because the cluster may still be bootstrapping. */
+    /**
+     * A format policy that allows empty disks to be formatted, because the cluster may still be
+     * bootstrapping.
+     */
     OPEN_POLICY,
     /** A format policy that allows formatting only for specific pods. */
     POLICY,

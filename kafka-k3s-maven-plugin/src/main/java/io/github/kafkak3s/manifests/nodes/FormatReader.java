@@ -26,12 +26,15 @@ record FormatReader(
   /** The key in the generated ConfigMap that lists which empty disks may be formatted. */
   private static final String POLICY = "format.policy";
 
-  /** The main class in generated bundles that queries the other controllers before formatting. */
+  /**
+   * The main class that generated pods run to query the other controllers before they format a
+   * disk.
+   */
   private static final String PROGRAM = "io.github.kafkak3s.node.EmptyDisk";
 
   /**
-   * Matches indirect formatting: a wrapped kafka-storage call, its Java classes, or image
-   * entrypoint scripts.
+   * Matches commands that may format a disk indirectly: a wrapped kafka-storage call, the Java
+   * classes behind that tool, or an image's entrypoint scripts.
    */
   private static final Pattern INDIRECT = Pattern.compile(
       "(?:kafka-storage(?:[.]sh)?|StorageTool) format|KafkaDockerWrapper|/docker/ensure|/kafka/setup[.]sh");
@@ -185,7 +188,8 @@ record FormatReader(
   }
 
   /**
-   * Returns the configuration that a format command reads, or empty if it uses Kafka's own file.
+   * Returns the configuration that a format command reads, or empty if the command reads the same
+   * file as Kafka.
    */
   private Optional<Options> readFormatConfig(ProcessLaunch launch, FormatCall call) {
     LocatedText text = call.config().map(launch.files()::get).orElse(null);

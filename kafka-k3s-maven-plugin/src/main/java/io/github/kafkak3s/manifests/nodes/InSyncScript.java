@@ -22,7 +22,8 @@ public record InSyncScript(String config, String scratch, String process, String
   private static final String TEMPLATE = Resources.readText(InSyncScript.class, KEY);
 
   /**
-   * Matches the script with any parameter values, as long as each is a word or a simple command.
+   * Matches the script with any parameter values, as long as each value is a single word or a
+   * simple command line.
    */
   private static final Pattern ANY = Pattern.compile(Arrays.stream(TEMPLATE.split("@[a-z]+@", -1))
       .map(Pattern::quote)

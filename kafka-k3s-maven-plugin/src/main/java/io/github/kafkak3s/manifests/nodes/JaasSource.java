@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
  * The source of a SASL listener's login modules. As in Kafka's {@code JaasContext}, the
  * per-mechanism config property takes precedence over the JVM's JAAS file.
  *
- * @param by the property name or file path
+ * @param by the name of the config property, or the path of the JAAS file
  * @param jaas the parsed JAAS configuration
  * @param places maps a 1-based line number to its source location
  */

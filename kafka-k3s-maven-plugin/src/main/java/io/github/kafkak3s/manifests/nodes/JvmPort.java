@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  * A port that Kafka's JVM opens in addition to the listeners.
  *
  * @param owner the component that opens the port
- * @param number the port
- * @param variable the environment variable that sets it
+ * @param variable the environment variable that sets the port
  */
 public record JvmPort(Owner owner, int number, Variable variable) {
   /** A component of the JVM that opens a port. */
@@ -51,7 +50,10 @@ public record JvmPort(Owner owner, int number, Variable variable) {
   private static final Pattern DEBUGGER = Pattern.compile(
       "jdwp[=:](?=[^ ]{0,255}server=y)[^ ]{0,255}address=(?:[^ ,:]{1,255}:)?([0-9]{1,5})(?![0-9.])");
 
-  /** Returns the known ports that the environment of a node sets. */
+  /**
+   * Returns the JVM ports that a Kafka node's environment variables configure, as far as they are
+   * known.
+   */
   public static List<JvmPort> of(KafkaNode node) {
     List<JvmPort> ports = new ArrayList<>();
     for (Variable variable : node.environment().all()) {
@@ -76,9 +78,9 @@ public record JvmPort(Owner owner, int number, Variable variable) {
   }
 
   /**
-   * Returns whether Kafka's CLI tools also open this port when run by a probe or {@code kubectl
-   * exec}. They do not inherit variables exported by the start script, and ignore server-only
-   * variables.
+   * Returns whether Kafka's CLI tools also try to open this port when a probe or {@code kubectl
+   * exec} runs them. They do not if the variable is exported by the start script, which they do not
+   * inherit from, or if only the server reads the variable.
    */
   public boolean isOpenedByTools() {
     return variable.source() != Variable.Source.SCRIPT

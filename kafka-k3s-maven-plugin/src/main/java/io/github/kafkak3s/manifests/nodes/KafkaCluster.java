@@ -18,7 +18,7 @@ import java.util.TreeSet;
  *     node that configures one
  */
 public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Voters> voters) {
-  /** The label of generated objects and pods whose value is the name of their cluster. */
+  /** The label that holds the cluster name on generated objects and pods. */
   public static final String LABEL = "kafka-k3s/cluster";
 
   public KafkaCluster {
@@ -38,17 +38,14 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return voters.isPresent() ? voters.get().voters() : List.of();
   }
 
-  /** Returns the nodes that have the broker role. */
   public List<KafkaNode> brokers() {
     return nodesWithRole(Role.BROKER);
   }
 
-  /** Returns the nodes that have the controller role. */
   public List<KafkaNode> controllers() {
     return nodesWithRole(Role.CONTROLLER);
   }
 
-  /** Returns the nodes whose roles are unknown. */
   public List<KafkaNode> nodesWithUnknownRoles() {
     return nodes.stream().filter(node -> node.roles().isEmpty()).toList();
   }

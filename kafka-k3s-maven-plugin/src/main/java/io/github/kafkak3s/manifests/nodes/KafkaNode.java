@@ -101,7 +101,6 @@ public record KafkaNode(
     return started.podName();
   }
 
-  /** Returns the container that runs Kafka. */
   public Container container() {
     return started.container();
   }
@@ -127,7 +126,6 @@ public record KafkaNode(
     return started.main().environment();
   }
 
-  /** Returns how Kafka is started. */
   public KafkaStart start() {
     return started.start();
   }
@@ -215,8 +213,9 @@ public record KafkaNode(
   }
 
   /**
-   * Returns whether the image tag is older than a version such as {@code 3.7}, even one that the
-   * catalogue does not cover. Returns false if the tag has no version.
+   * Returns whether the image tag names a Kafka release older than the threshold, such as 3.7. This
+   * also works for releases that the config catalogue does not cover. Returns false if the tag has
+   * no version.
    */
   public boolean isBefore(Threshold threshold) {
     return ReleaseReader.isBefore(threshold, container().image());
@@ -224,8 +223,8 @@ public record KafkaNode(
 
   /**
    * Returns the mounted properties files that were meant to configure this node but that Kafka
-   * never reads. Returns an empty list if the node is sufficiently configured without them, because
-   * they are then merely unused.
+   * never reads. Returns an empty list if the node is already configured in another way, because
+   * the files are then simply unused.
    */
   public List<ConfigFile> intendedConfigFiles() {
     return isConfigured(effective) ? List.of() : unreadFiles;
@@ -271,7 +270,10 @@ public record KafkaNode(
             .anyMatch(directory -> directory.mount().equals(Optional.of(mount)));
   }
 
-  /** Returns whether any log directory survives the pod; true if the directories are unknown. */
+  /**
+   * Returns whether any log directory survives the deletion of the pod. Returns true if the
+   * directories are unknown.
+   */
   public boolean hasPersistentLog() {
     for (LogDirectory directory : logDirectories) {
       if (directory.isPersistent()) {
@@ -282,8 +284,8 @@ public record KafkaNode(
   }
 
   /**
-   * Returns whether this release fails to start if a controller listener binds to 0.0.0.0 and is
-   * advertised unchanged. Only Kafka 3.9.0 has this bug (KAFKA-18281).
+   * Returns whether this node's Kafka release fails to start when a controller listener binds to
+   * 0.0.0.0 and has no separate advertised address. Only Kafka 3.9.0 has this bug (KAFKA-18281).
    */
   public boolean rejectsWildcardController() {
     String tag = container().image().tag().orElse("");
@@ -352,7 +354,8 @@ public record KafkaNode(
   }
 
   /**
-   * Returns the location of {@code advertised.listeners}, or of {@code listeners} if that is unset.
+   * Returns the source location of {@code advertised.listeners}. If that property is unset, returns
+   * the location of {@code listeners}.
    */
   public Place advertisedPlace() {
     return advertisedListenersProperty().isPresent()

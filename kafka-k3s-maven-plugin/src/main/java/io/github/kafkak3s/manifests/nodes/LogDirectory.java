@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage behind it.
+ * A directory from {@code log.dirs} or {@code metadata.log.dir}, and the storage that backs it.
  *
  * @param option the config property that sets the directory
  * @param mount the volume mount that contains the directory, if any
- * @param kind the type of storage
  * @param volume the volume claim template, PVC or volume, if any
- * @param hiddenBy the image {@code VOLUME} between the mount and the directory, if any; the
- *     container runtime mounts an ephemeral directory there
+ * @param hiddenBy the path of a {@code VOLUME} declared by the image that is below the mount and
+ *     contains the directory, if any; the container runtime mounts ephemeral storage at that path
  */
 public record LogDirectory(
     String path,

@@ -20,9 +20,9 @@ record LogDirectoryReader(
     Workload workload, Container container, ManifestSet set, List<ContainerRun> runs) {
 
   /**
-   * Returns the directories from {@code log.dirs} or {@code log.dir}, and {@code metadata.log.dir}.
-   * If an unknown image configures none, the data is assumed to be on its persistent volume, or in
-   * the container if it has no such volume.
+   * Returns the directories from {@code log.dirs} (or {@code log.dir}) and {@code
+   * metadata.log.dir}. If a container with an unknown image sets none of these, its data is assumed
+   * to be on its persistent volume, or in the container's file system if it has no such volume.
    */
   List<LogDirectory> read(Options options, boolean isOwnImage) {
     Map<String, LogDirectory> directories = new LinkedHashMap<>();
@@ -68,8 +68,8 @@ record LogDirectoryReader(
   }
 
   /**
-   * Returns whether a script replaces the directory or an ancestor with a link, which makes its
-   * volume unknown.
+   * Returns whether a script replaces the directory or an ancestor with a link, in which case the
+   * directory's volume is unknown.
    */
   private boolean isLinked(String path) {
     return runs.stream()

@@ -9,8 +9,9 @@ public final class NamedFiles {
   private NamedFiles() {}
 
   /**
-   * Returns the path of a keystore or truststore property, or else the files that Kafka's built-in
-   * config providers read for the property.
+   * Returns the paths of the files that a property refers to. For a keystore or truststore
+   * location, this is the value itself. For other properties, these are the files that Kafka's
+   * built-in config providers read to resolve the value.
    *
    * @param options the node's declared configuration
    */

@@ -35,7 +35,6 @@ public record NodeListener(
     return advertised.isPresent() && HostForm.isLoopback(advertised.get().host());
   }
 
-  /** Returns whether the listener uses SASL authentication. */
   public boolean isSasl() {
     return protocol.isPresent() && protocol.get().isSasl();
   }
@@ -55,7 +54,6 @@ public record NodeListener(
     return protocol.isPresent() && !isSecured();
   }
 
-  /** Returns whether the listener requires a client certificate. */
   public boolean needsCertificate() {
     return clientCertificate == ClientCertificate.REQUIRED;
   }

@@ -13,12 +13,11 @@ import java.util.Optional;
  *
  * @param name the property name, such as {@code min.insync.replicas}
  * @param text the value, as far as it is known; in the declared configuration, placeholders for the
- *     pod's variables are resolved as the author intended
+ *     pod's variables are replaced by their values even if nothing expands them at run time
  * @param raw the value as written, with placeholders
- * @param keyPlace the location of the name: a line in a file or an {@code env} entry; for a
- *     default, the location where the property would be set
- * @param valuePlace the location of the value, which may be the value of a variable
- * @param origin the source of the value
+ * @param keyPlace the location of the name, which is a line in a file or an {@code env} entry; for
+ *     a default, the location where the property would be set
+ * @param valuePlace the location of the value, which may be in the definition of a variable
  * @param variable the environment variable that supplies the value, if any
  */
 public record NodeOption(

@@ -109,8 +109,8 @@ public final class NodeReader {
   }
 
   /**
-   * Records one note per workload that lists the properties whose values are only known at run
-   * time.
+   * Records the config properties whose values are only known at run time, as a single unresolved
+   * entry for the workload.
    */
   private void noteUnknownValues(List<KafkaNode> nodes) {
     Map<String, Place> places = new LinkedHashMap<>();
@@ -212,8 +212,8 @@ public final class NodeReader {
   }
 
   /**
-   * If {@code node.id} is derived from the random suffix of the pod name, substitutes an example
-   * value.
+   * Substitutes an example value for {@code node.id} if it is derived from the random suffix of the
+   * pod name.
    */
   private OptionsBuilder withRandomId(
       OptionsBuilder options, ResolvedPod started, OptionCatalogue catalogue) {

@@ -36,7 +36,7 @@ import java.util.Optional;
  * </ul>
  *
  * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use
- * {@code lacks(name)}, not {@code explicit(name).isEmpty()}, to prove that a property is unset.
+ * {@code lacks(name)}, not {@code findExplicit(name).isEmpty()}, to prove that a property is unset.
  */
 public final class Options {
   private final Map<String, NodeOption> facts;
@@ -72,8 +72,8 @@ public final class Options {
   }
 
   /**
-   * Returns the location for reporting a missing property: the file's first property, or
-   * {@code env}.
+   * Returns the location for reporting a missing property: the first entry of the properties file,
+   * or else the container's {@code env}.
    */
   public Place placeOfAbsent() {
     return placeOfAbsent;

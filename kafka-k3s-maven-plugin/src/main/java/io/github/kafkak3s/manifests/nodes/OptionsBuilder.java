@@ -35,7 +35,8 @@ final class OptionsBuilder {
   /**
    * Creates a builder.
    *
-   * @param isMeant whether to resolve unexpanded placeholders to their intended values
+   * @param isMeant true to build the declared configuration, in which placeholders are resolved
+   *     even if nothing expands them at run time
    * @param namespace the inferred namespace of the pod, if the manifest does not specify it
    */
   OptionsBuilder(Environment environment, boolean isMeant, Optional<UnsetNamespace> namespace) {
@@ -153,7 +154,6 @@ final class OptionsBuilder {
     }
   }
 
-  /** Adds the defaults of the image. */
   void addImageDefaults(Map<String, String> stock, Place place) {
     stock.forEach((name, value) ->
         facts.putIfAbsent(name, NodeOption.ofDefault(name, value, place, OptionOrigin.IMAGE)));

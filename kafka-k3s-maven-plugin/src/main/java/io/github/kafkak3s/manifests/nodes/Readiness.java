@@ -21,8 +21,9 @@ public final class Readiness {
   private Readiness() {}
 
   /**
-   * Returns a probe that can pass only once there is a quorum, if any. A broker opens its listeners
-   * only after registering with the controllers, whereas a controller listener opens immediately.
+   * Returns a probe that cannot pass until the controllers have formed a quorum, if any. This
+   * applies to probes of a broker port, because a broker opens its listeners only after it has
+   * registered with the controllers. A controller listener opens immediately.
    */
   public static Optional<Probe> findProbeThatNeedsQuorum(KafkaNode node) {
     for (String field : PROBES) {
@@ -35,8 +36,9 @@ public final class Readiness {
   }
 
   /**
-   * Returns the Service that causes a startup deadlock, if any. The pod needs the Service to reach
-   * its voters, the Service publishes only ready pods, and the pod needs a quorum to become ready.
+   * Returns the Service that causes a startup deadlock, if any. A deadlock occurs if the pod
+   * reaches its voters through a Service that publishes only ready pods, while the pod cannot
+   * become ready without a quorum.
    */
   public static Optional<Service> deadlockedService(KafkaNode node, ClusterDns dns) {
     if (node.voters().isEmpty() || findProbeThatNeedsQuorum(node).isEmpty()) {

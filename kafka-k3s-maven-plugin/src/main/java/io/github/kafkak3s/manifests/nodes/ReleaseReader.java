@@ -54,8 +54,8 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   }
 
   /**
-   * Returns whether the release is a guess: the tag has no version and is not {@code latest} of a
-   * known image.
+   * Returns whether the release is only a guess, because the image tag contains no Kafka version.
+   * The {@code latest} tag of a known image does not count as a guess.
    */
   boolean isGuess(ImageRef image) {
     String version = image.tag().map(ReleaseReader::extractVersion).orElse("");
@@ -69,7 +69,7 @@ public record ReleaseReader(KafkaRelease release, boolean isKnown) {
   static boolean isBefore(Threshold threshold, ImageRef image) {
     String[] numbers = image.tag().map(ReleaseReader::extractVersion).orElse("").split("[.]");
     int line = numbers.length < 2 ? -1 : Digits.parseOrMinusOne(numbers[1], 3);
-    // Confluent Platform 7.6 is Kafka 3.6.
+    // Convert a Confluent Platform version to the Kafka version: for example, 7.6 is Kafka 3.6.
     int tagged = parseMajorVersion(numbers[0]);
     int major = image.kafkaImageFamily().isConfluent() ? Math.max(0, tagged - 4) : tagged;
     return tagged > 0 && line >= 0 && !threshold.appliesToVersion(major + "." + line);

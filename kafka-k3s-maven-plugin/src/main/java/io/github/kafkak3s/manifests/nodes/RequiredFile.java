@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that an environment variable names and that Kafka needs in order to start. This is either
- * the JVM's JAAS file, or a file in {@code /etc/kafka/secrets} that the {@code configure} script of
- * apache/kafka and cp-kafka requires for SSL listeners.
+ * A file that is named by an environment variable and that Kafka needs in order to start. This is
+ * either the JVM's JAAS file, or a file in {@code /etc/kafka/secrets} that the {@code configure}
+ * script of apache/kafka and cp-kafka requires for SSL listeners.
  *
  * @param path the expected path of the file
  * @param by the variable that names the file

@@ -17,15 +17,18 @@ import java.util.regex.Pattern;
 final class SampleConfig {
   private static final String HOME = "/opt/kafka/";
 
-  /** Matches the path of a sample, absolute or relative to Kafka's home directory. */
+  /**
+   * Matches the path of a sample properties file, either absolute or relative to Kafka's home
+   * directory.
+   */
   private static final Pattern PATH = Pattern.compile(
       "(?:/opt/kafka/|\\./)?(config/(kraft/)?(?:reconfig-)?(server|broker|controller)\\.properties)");
 
   private SampleConfig() {}
 
   /**
-   * Returns the known properties of the file at a path. Returns an empty map unless the file is a
-   * sample of a public image and no mount or script can have changed it.
+   * Returns the known properties of the sample file at a path. Returns an empty map if the path is
+   * not a sample file in a public image, or if a mount or script may have changed the file.
    */
   static Map<String, String> propertiesAt(
       String path, Container container, ProcessLaunch launch, OptionCatalogue catalogue) {

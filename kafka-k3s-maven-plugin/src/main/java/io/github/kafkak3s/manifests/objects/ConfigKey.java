@@ -56,7 +56,8 @@ public record ConfigKey(
   private static Optional<String> decodeBase64Text(String text) {
     String written = text.replace("\n", "").replace("\r", "");
     try {
-      // Executables and keystores have a NUL byte near the start; text files do not.
+      // Detect binary content by looking for a NUL byte, which executables and keystores have near
+      // the start.
       for (byte each :
           Base64.getDecoder().decode(written.substring(0, Math.min(START, written.length())))) {
         if (each == 0) {

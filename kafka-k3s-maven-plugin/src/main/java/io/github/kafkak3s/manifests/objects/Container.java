@@ -8,20 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A container of a pod template.
- *
- * @param env the {@code env} entries, in order
- */
+/** A container of a pod template. */
 public record Container(
     YamlMap node, String name, ImageRef image, List<EnvEntry> env, List<Mount> mounts) {
 
-  /**
-   * One entry of {@code env}.
-   *
-   * @param name the variable name
-   * @param node the YAML of the entry
-   */
+  /** One entry of a container's {@code env} list. */
   public record EnvEntry(String name, YamlMap node) {
     /** Returns the literal value, or empty if the entry uses {@code valueFrom}. */
     public Optional<String> literal() {

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  */
 public record Deployer(K8sObject object, String path, Map<String, YamlMap.Entry> overrides) {
 
-  /** Returns the deployers that an object defines; usually none. */
+  /**
+   * Returns the deployers that an object defines. The list is empty unless the object is a Flux
+   * Kustomization or an Argo CD Application.
+   */
   public static List<Deployer> of(K8sObject object) {
     YamlNode node = object.node();
     if (object.is("Kustomization") && object.group().equals("kustomize.toolkit.fluxcd.io")) {

@@ -10,7 +10,9 @@ import java.util.Optional;
  * @param namespace the namespace of the Certificate
  */
 public record IssuerReference(String group, String kind, String name, String namespace) {
-  /** The shortest lifetime of an issuer's CA that lint and {@code status} accept. */
+  /**
+   * The shortest CA lifetime that the {@code lint} and {@code status} goals accept for an issuer.
+   */
   public static final Duration MIN_CA_LIFETIME = Duration.ofDays(365);
 
   private static final String GROUP = "cert-manager.io";
@@ -34,7 +36,9 @@ public record IssuerReference(String group, String kind, String name, String nam
     return kind.equals("ClusterIssuer");
   }
 
-  /** Returns the Issuer or ClusterIssuer. External issuers are never found. */
+  /**
+   * Returns the referenced Issuer or ClusterIssuer. Always returns empty for an external issuer.
+   */
   public Optional<K8sObject> findIn(List<K8sObject> objects) {
     return objects.stream()
         .filter(each -> !isExternal() && each.is(kind) && each.group().equals(GROUP))

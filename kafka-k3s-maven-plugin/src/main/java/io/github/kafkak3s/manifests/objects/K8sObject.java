@@ -39,7 +39,6 @@ public final class K8sObject {
   private Optional<Workload> workload;
   private Map<String, ConfigKey> keys;
 
-  /** Wraps the YAML of a Kubernetes object. */
   public K8sObject(YamlMap node) {
     this(node, null);
   }

@@ -159,9 +159,10 @@ public final class NodeRequirements {
   }
 
   /**
-   * Returns a requirement that a Kubernetes node violates, or empty if the node may satisfy all.
+   * Returns the first requirement that a Kubernetes node violates, or empty if the node may satisfy
+   * all requirements.
    *
-   * @param labels looks up the value of a node label; empty if unknown
+   * @param labels returns the value of one of the node's labels, or empty if it is unknown
    */
   public Optional<Requirement> firstUnmet(Function<String, Optional<String>> labels) {
     Optional<Requirement> missed = firstUnmet(selected, labels);

@@ -21,8 +21,8 @@ public record PersistentVolume(K8sObject object) {
   }
 
   /**
-   * Returns the storage class name, or an empty string if unset. No StorageClass object needs to
-   * exist.
+   * Returns the storage class name, or an empty string if unset. The name does not have to refer to
+   * an existing StorageClass object.
    */
   public String storageClass() {
     String written = object.node().textAt("spec", CLASS);

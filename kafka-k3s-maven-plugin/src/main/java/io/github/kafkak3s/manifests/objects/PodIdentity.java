@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param index the zero-based index of the pod, or {@link #EXAMPLE}
  */
 public record PodIdentity(Workload workload, int index) {
-  /** The index of an example pod that has a sample generated name. */
+  /** The index of a made-up pod whose name ends in a sample random suffix. */
   public static final int EXAMPLE = -1;
 
   /**
@@ -24,8 +24,8 @@ public record PodIdentity(Workload workload, int index) {
 
   /**
    * Returns whether a file such as {@code kafka-57.properties} belongs to another pod with a high
-   * ordinal. Returns false for the files of the first few pods, because a script may hard-code one
-   * of those file names by mistake.
+   * ordinal, so that it can be skipped. Returns false for the files of the first few pods, because
+   * a script may hard-code one of those file names by mistake.
    */
   public boolean belongsToOtherHighOrdinalPod(String file) {
     if (workload.replicas() <= FIRST_PODS) {
@@ -55,8 +55,8 @@ public record PodIdentity(Workload workload, int index) {
   }
 
   /**
-   * Returns the host name: the pod name, unless {@code hostname} overrides it. Empty with
-   * {@code hostNetwork}.
+   * Returns the pod's host name, which is the pod name unless {@code hostname} overrides it.
+   * Returns empty if the pod uses {@code hostNetwork}.
    */
   public Optional<String> hostName() {
     if (workload.isOnHostNetwork()) {
@@ -93,8 +93,9 @@ public record PodIdentity(Workload workload, int index) {
         return name();
       }
     }
-    // Only Kubernetes sets labels with the apps.kubernetes.io and statefulset.kubernetes.io
-    // prefixes. The labels that it sets are handled above, so any other such label is empty.
+    // The apps.kubernetes.io and statefulset.kubernetes.io prefixes are reserved for Kubernetes.
+    // The labels that it sets are handled above, so any other label with these prefixes is known to
+    // be empty unless the template sets it.
     boolean isOfKubernetes =
         key.startsWith("apps.kubernetes.io/") || key.startsWith("statefulset.kubernetes.io/");
     String written = workload.podLabels().getOrDefault(key, "");

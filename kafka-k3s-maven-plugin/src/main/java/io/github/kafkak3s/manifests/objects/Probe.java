@@ -60,7 +60,10 @@ public record Probe(String field, YamlMap node, Place place) {
     return number <= 0 ? DEFAULTS.getOrDefault(name, 0) : number;
   }
 
-  /** Returns the seconds from container start until the probe reaches its failure threshold. */
+  /**
+   * Returns the number of seconds after container start at which a continuously failing probe
+   * reaches its failure threshold.
+   */
   public int budgetSeconds() {
     return numericField("initialDelaySeconds")
         + (numericField("failureThreshold") - 1) * numericField("periodSeconds");

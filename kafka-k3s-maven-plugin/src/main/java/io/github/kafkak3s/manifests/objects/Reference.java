@@ -11,7 +11,7 @@ import java.util.Optional;
  * A reference by name from a workload to another object.
  *
  * @param use the purpose of the reference
- * @param by the referring element, worded for messages, such as {@code the volume config}
+ * @param by a description of the referring element for messages, such as {@code the volume config}
  * @param kind the kind of the referenced object
  * @param name the name of the referenced object
  * @param key the ConfigMap or Secret key, if the reference is to a single key
@@ -48,8 +48,8 @@ public record Reference(
   }
 
   /**
-   * Returns all references of a workload: first from the pod spec, then containers, then volume
-   * claim templates.
+   * Returns all references of a workload, in this order: the pod spec, the containers, the volume
+   * claim templates and {@code serviceName}.
    */
   public static List<Reference> of(Workload workload) {
     List<Reference> references = new ArrayList<>();

@@ -19,10 +19,10 @@ import java.util.function.Function;
  * @param keys the keys of the Secret, or empty if the object does not list them
  */
 public record SecretSource(K8sObject object, String name, Optional<Set<String>> keys) {
-  /** The kind of an encrypted Secret that only the cluster can decrypt. */
+  /** The resource kind for an encrypted Secret that only the cluster can decrypt. */
   public static final String SEALED = "SealedSecret";
 
-  /** The kind of a Secret that is fetched from an external store. */
+  /** The resource kind for a Secret that is fetched from an external store. */
   public static final String EXTERNAL = "ExternalSecret";
 
   private static final String CERTIFICATE = "Certificate";
@@ -32,7 +32,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
     return objects.stream().flatMap(object -> of(object).stream()).toList();
   }
 
-  /** Returns the Secrets that an object produces; usually none. */
+  /** Returns the Secrets that an object produces. The list is empty for most kinds. */
   public static List<SecretSource> of(K8sObject object) {
     YamlNode node = object.node();
     return switch (object.kind()) {

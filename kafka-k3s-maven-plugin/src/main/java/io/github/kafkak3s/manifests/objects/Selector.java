@@ -31,7 +31,7 @@ public final class Selector {
     this.selectsSinglePods = isOfOnePod;
   }
 
-  /** Reads the plain map of labels of a Service. */
+  /** Reads the selector of a Service, which is a plain map of labels. */
   public static Selector ofLabels(YamlNode node) {
     return new Selector(K8sObject.toStringMap(node), List.of());
   }

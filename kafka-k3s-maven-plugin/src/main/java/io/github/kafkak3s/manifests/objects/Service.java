@@ -5,12 +5,7 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A Kubernetes Service.
- *
- * @param selector the pod selector
- * @param ports the Service's ports, in order
- */
+/** A Kubernetes Service. */
 public record Service(K8sObject object, Selector selector, List<Port> ports) {
 
   /**

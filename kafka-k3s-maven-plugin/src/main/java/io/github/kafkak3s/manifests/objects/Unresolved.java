@@ -3,8 +3,8 @@ package io.github.kafkak3s.manifests.objects;
 import io.github.kafkak3s.core.diagnostics.Place;
 
 /**
- * A construct that could not be analyzed, so that anything depending on it is unknown. Reported as
- * KK1015.
+ * A construct that could not be analyzed. Any value that depends on it is unknown. It is reported
+ * as KK1015.
  *
  * @param what a description for messages, such as {@code the variables of the Secret kafka-env,
  *     which is not in the bundle}

@@ -166,7 +166,10 @@ public record Workload(
     return entry == null ? podSpecPlace() : entry.keyPlace();
   }
 
-  /** Returns the name of a pod. Except for a StatefulSet or Pod, the name ends in {@code -?}. */
+  /**
+   * Returns the name of a pod. For workloads other than a StatefulSet or Pod, the random suffix is
+   * shown as {@code -?}.
+   */
   public String podName(int index) {
     return switch (object.kind()) {
       case "StatefulSet" -> object.name() + "-" + (firstOrdinal + index);
@@ -236,12 +239,10 @@ public record Workload(
     return mount.readOnly() || MADE_OF_OBJECTS.contains(volumeSource(mount.volume()));
   }
 
-  /** Returns the volume claim templates of a StatefulSet. */
   public List<YamlNode> claimTemplates() {
     return object.node().itemsAt("spec", "volumeClaimTemplates");
   }
 
-  /** Returns the volume claim template with the given name, if any. */
   public Optional<YamlMap> findClaimTemplate(String name) {
     for (YamlNode claim : claimTemplates()) {
       if (claim instanceof YamlMap map && map.textAt("metadata", "name").equals(name)) {

@@ -11,10 +11,9 @@ import java.util.Set;
  * @param words the program name and arguments
  * @param directory the working directory
  * @param place the location of the invocation
- * @param unseen the absolute path arguments that are neither mounted nor written before the program
- *     runs
- * @param certain whether the program runs on every path through the script that has not failed
- *     earlier
+ * @param unseen the absolute paths among the arguments that are not mounted and have not been
+ *     written when the program runs
+ * @param certain whether the program always runs, unless the script fails earlier
  * @param manner how the program is started
  * @param failure how the script reacts if the program fails
  * @param isLast whether this is the last command of the script

@@ -78,8 +78,8 @@ final class CommandReader {
       } else if (!isAtEndOfBlock()) {
         throw in.syntaxError("something unexpected");
       }
-      // If this command's text contains $?, record that the exit status of the previous command is
-      // read. Later commands are not checked.
+      // If this command contains $?, mark the previous command as having its exit status checked.
+      // Only the command that directly follows is considered.
       if (!items.isEmpty()
           && in.text.substring(start, Math.min(in.at, in.text.length())).contains("$?")) {
         Item before = items.remove(items.size() - 1);

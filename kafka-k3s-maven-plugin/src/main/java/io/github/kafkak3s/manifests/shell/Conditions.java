@@ -10,7 +10,10 @@ final class Conditions {
   private final RunState run;
   private final Expansion words;
 
-  /** The right operand of a {@code [[ ]]} comparison if it is a glob pattern, or else null. */
+  /**
+   * The right operand of the current {@code [[ ]]} comparison if it is a glob pattern; otherwise
+   * null.
+   */
   private ShellField pattern;
 
   private boolean testsMetaProperties;
@@ -22,8 +25,8 @@ final class Conditions {
   }
 
   /**
-   * Returns the exit status of {@code [[ ]]}. The status is unknown if a pattern is not the last
-   * operand.
+   * Returns the exit status of {@code [[ ]]}. The status is unknown if the test uses a glob pattern
+   * anywhere other than as the right operand of a comparison.
    */
   int evaluateExitStatus(Test test) {
     List<String> operands = new ArrayList<>();

@@ -10,7 +10,10 @@ import java.util.function.UnaryOperator;
 final class Content {
   static final Content EMPTY = new Content("", List.of());
 
-  /** Marks a file that was deleted, or deleted on one branch and left empty on the others. */
+  /**
+   * Marks a deleted file. It is also used for a file that is deleted on one branch of the script
+   * and empty on the others.
+   */
   static final Content REMOVED = new Content("", List.of());
 
   /**
@@ -129,7 +132,10 @@ final class Content {
     return out.content();
   }
 
-  /** Removes the final newline if {@code input} has none. */
+  /**
+   * Returns this content without its final newline if {@code input} does not end with a newline,
+   * and unchanged otherwise.
+   */
   Content withSameFinalNewlineAs(Content input) {
     return isEmptyOrEndsWithNewline(input) || raw.isEmpty()
         ? this
@@ -140,7 +146,10 @@ final class Content {
     private final StringBuilder raw = new StringBuilder();
     private final List<ScriptLine> positions = new ArrayList<>();
 
-    /** Whether the last line represents a run of unknown lines. Consecutive runs are merged. */
+    /**
+     * Whether the last line is a placeholder for any number of unknown lines. Consecutive
+     * placeholders are merged.
+     */
     private boolean lastUnknown;
 
     /** Adds a line, or several lines if the text contains newlines. */

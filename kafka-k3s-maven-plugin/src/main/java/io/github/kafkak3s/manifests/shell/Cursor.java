@@ -28,7 +28,9 @@ final class Cursor {
     this.depth = depth;
   }
 
-  /** Returns a cursor over a quoted part of the script. */
+  /**
+   * Returns a cursor for parsing a nested part of the script, such as the text between backticks.
+   */
   Cursor nestedCursor(String part, int firstLine) {
     return new Cursor(part, firstLine, depth);
   }

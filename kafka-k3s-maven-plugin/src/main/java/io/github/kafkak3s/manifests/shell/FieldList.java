@@ -15,6 +15,7 @@ final class FieldList {
   /**
    * Creates an empty list.
    *
+   * @param splits whether unquoted expansions are split into fields
    * @param isAtBlanks whether {@code IFS} has its default value, so that fields are split at
    *     whitespace
    */

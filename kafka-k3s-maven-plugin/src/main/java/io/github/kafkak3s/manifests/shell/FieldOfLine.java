@@ -40,7 +40,7 @@ final class FieldOfLine {
     String between = separator;
     String chosen = field;
     Pattern split = Pattern.compile(Pattern.quote(separator));
-    // cut prints a line without a separator unchanged.
+    // cut prints a line that has no separator unchanged, so select the first field of such a line.
     return Filters.Result.of(filters
         .read(files)
         .mapLines(line -> extractField(line, split, line.contains(between) ? chosen : "1")));
@@ -56,7 +56,8 @@ final class FieldOfLine {
     }
     Matcher program = PRINT.matcher(at < arguments.size() ? arguments.get(at) : "");
     List<String> files = arguments.subList(Math.min(at + 1, arguments.size()), arguments.size());
-    // A longer separator is a regular expression, and some awk versions treat "t" as a tab.
+    // Support only single-character separators. awk treats a longer separator as a regular
+    // expression, and some versions treat "t" as a tab.
     boolean isPlain = isCharacter(separator) && !"t\\".contains(separator);
     if (!isPlain || !program.matches() || files.stream().anyMatch(file -> file.contains("="))) {
       return filters.unsupportedResult("awk");
@@ -77,8 +78,8 @@ final class FieldOfLine {
     String[] fields = split.split(line, -1);
     boolean isLast = field.equals("NF");
     int index = isLast ? fields.length - 1 : Integer.parseInt(field) - 1;
-    // An unknown part may contain separators, so the field is unknown if such a part lies between
-    // the field and the end of the line that the counting starts from.
+    // An unknown part may contain separators, so the result is unknown if the requested field or
+    // any field before it has an unknown part. For $NF, only the last field matters.
     for (int i = isLast ? index : 0; i <= index && i < fields.length; i++) {
       if (!ShellText.isKnown(fields[i])) {
         return ShellText.ANY;

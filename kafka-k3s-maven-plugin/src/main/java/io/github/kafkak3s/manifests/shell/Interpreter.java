@@ -19,8 +19,8 @@ import java.util.Map;
 
 /**
  * An abstract interpreter for shell scripts. If a condition is unknown, it runs both branches and
- * marks the differences as unknown. A loop body may be skipped, so anything it changes becomes
- * unknown.
+ * marks the values that differ between them as unknown. If the number of iterations of a loop is
+ * unknown, everything that the loop body changes becomes unknown.
  */
 final class Interpreter {
   /**
@@ -45,7 +45,7 @@ final class Interpreter {
   final RunState run;
   final Expansion expansion;
 
-  /** The exited branches of the current shell. */
+  /** The branches of the current shell that have already exited. */
   Exits exits = new Exits();
 
   private final SimpleCommands simple;
@@ -80,7 +80,7 @@ final class Interpreter {
     }
   }
 
-  /** Runs commands in sequence until the branch exits. */
+  /** Runs commands in sequence, stopping early if the current branch exits. */
   private void executeBlock(Block block) {
     boolean isLast = run.isLast;
     int left = block.items().size();
@@ -156,8 +156,8 @@ final class Interpreter {
   }
 
   /**
-   * Applies {@code set -e}: a known failure exits the script, and an unknown status is assumed to
-   * be success.
+   * Applies {@code set -e}. If the last command is known to have failed, the script exits. If its
+   * exit status is unknown, it is assumed to have succeeded.
    */
   private void stopOnError() {
     if (run.state == null || !run.state.errexit || run.handledFailures > 0) {
@@ -173,7 +173,7 @@ final class Interpreter {
   /**
    * Exits the shell or subshell on the current branch.
    *
-   * @param what the reason, reported if the status is a failure
+   * @param what the reason to report if the exit status indicates a failure
    */
   void exit(int status, String what) {
     run.state.status = status;
@@ -183,7 +183,7 @@ final class Interpreter {
     endBranch(exits.ended);
   }
 
-  /** Ends the current branch and saves its state in {@code left}. */
+  /** Ends the current branch and adds its final state to the given list. */
   void endBranch(List<ShellState> left) {
     run.jumps += left == exits.ended && run.state.hasFailed() ? 0 : 1;
     left.add(run.state);
@@ -198,7 +198,8 @@ final class Interpreter {
     }
     boolean counts = isList && run.expectsSuccess && run.conditionDepth == 0;
     if (counts && run.state.status == ShellState.UNKNOWN) {
-      // In a list like "mkdir a && cp b a", the author expects the first command to succeed.
+      // Assume success, because in a list such as "mkdir a && cp b a" the author expects the first
+      // command to succeed.
       run.state.status = 0;
     }
     executeBranches(
@@ -224,9 +225,11 @@ final class Interpreter {
   }
 
   /**
-   * Runs the branch that the exit status selects, or both branches if the status is unknown. If the
-   * condition tests whether the disk is unformatted, the variables take their values from the
-   * branch that formats the disk, because a formatted disk is assumed to hold those same values.
+   * Runs the branch that the exit status selects, or both branches if the status is unknown.
+   *
+   * <p>If the condition tests whether the Kafka disk is unformatted, variables that differ between
+   * the branches take their values from the branch that formats the disk. This assumes that an
+   * already formatted disk holds the same values, such as the cluster ID.
    */
   private void executeBranches(Runnable whenTrue, Runnable whenFalse) {
     ShellState state = run.state;
@@ -262,8 +265,8 @@ final class Interpreter {
   }
 
   /**
-   * Runs the body of a {@code for} loop once per word. If the words are unknown, and for all other
-   * loops, the body is optional and anything it changes becomes unknown.
+   * Runs a loop. A {@code for} loop over known words runs its body once per word. For any other
+   * loop, the number of iterations is unknown, so everything that the body changes becomes unknown.
    */
   private void executeLoop(Loop loop) {
     run.line = loop.line();

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A parsed command line: the program or shell that it runs after wrappers such as {@code tini --},
- * {@code env A=b} and {@code gosu kafka}. All integers are word indexes.
+ * A parsed command line. It identifies the program or shell that runs after wrappers such as {@code
+ * tini --}, {@code env A=b} and {@code gosu kafka}.
  *
- * @param program the first word that is not part of a wrapper
- * @param assignments the variable assignments passed to {@code env}
+ * @param program the index of the first word that is not part of a wrapper
+ * @param assignments the indexes of the variable assignments passed to {@code env}
  * @param unset the variables that {@code env -u} removes
  * @param clearsEnvironment whether {@code env -i} clears the inherited environment
  * @param signalsGroup whether an init wrapper forwards signals to the whole process group
- * @param shell the shell's flags, if the program is a shell; the script is inline with {@code -c}
- *     and a file otherwise
+ * @param shell the shell's flags, if the program is a shell; with {@code -c} the script is inline,
+ *     and otherwise it is a file
  */
 public record Invocation(
     int program,

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Simulates starting external programs. Shells, scripts, wrappers, text filters and file commands
- * are interpreted; all other programs are recorded.
+ * are simulated. For any other program, only the invocation is recorded.
  */
 final class Launcher {
   private static final Set<String> COPYING = Set.of("cp", "mv", "ln", "install");
@@ -169,7 +169,8 @@ final class Launcher {
     }
     run.state.status = ShellState.UNKNOWN;
     if (COPYING.contains(name)) {
-      // The flags of install take values, so use only its last two words: source and target.
+      // The install command has flags that take values, so use only its last two arguments, which
+      // are the source and the target.
       int first = name.equals("install") ? Math.max(1, words.size() - 2) : 1;
       files.copy(words.subList(first, words.size()), name.equals("mv"));
       return;

@@ -109,9 +109,10 @@ record ParameterValues(RunState run, Expansion expansion) {
   }
 
   /**
-   * Appends the operand of an expansion such as {@code ${name:-operand}}. If {@code isMeant} is
-   * {@code NO}, appends an empty string instead, and if it is {@code UNKNOWN}, appends an unknown
-   * part.
+   * Appends the operand of an expansion such as {@code ${name:-operand}}.
+   *
+   * @param isMeant whether the operand applies; {@code NO} appends an empty string instead, and
+   *     {@code UNKNOWN} appends an unknown part
    */
   private void appendOperand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
     if (isMeant != TriState.YES) {

@@ -39,8 +39,8 @@ record Printing(RunState run) {
   }
 
   /**
-   * Attaches source locations to printed text. If the text has as many newlines as the script word
-   * that produced it, each output line points to its own script line.
+   * Attaches source locations to printed text. If the text comes from a multi-line argument with
+   * the same number of lines, each output line points to the corresponding script line.
    */
   private Content withSourceLines(String text, ShellField argument, ScriptLine position) {
     String[] parts = text.split("\n", -1);

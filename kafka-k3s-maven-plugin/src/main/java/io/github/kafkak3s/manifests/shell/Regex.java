@@ -154,8 +154,9 @@ final class Regex {
     }
 
     /**
-     * Translates a bracket expression. Character classes and escapes are unsupported, but a
-     * backslash before {@code s} is a literal.
+     * Translates a bracket expression. Returns false if it contains a character class or a
+     * backslash escape. The exception is a backslash before {@code s}, which is treated as a
+     * literal backslash.
      */
     private boolean translateBracketExpression() {
       boolean isNegated = text.startsWith("^", at);

@@ -1,6 +1,8 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** Limits the cost of one script run. If a limit is exceeded, all results are unknown. */
+/**
+ * Limits the work spent on simulating one script. If a limit is exceeded, all results are unknown.
+ */
 final class RunBudget {
   static final int MAX_TEXT_LENGTH = 1 << 20;
 
@@ -8,8 +10,8 @@ final class RunBudget {
   private static final int MAX_DEPTH = 300;
 
   /**
-   * The maximum number of characters copied or compared. This bounds short scripts that process
-   * long texts.
+   * The maximum number of characters that may be copied or compared. This limits the cost of short
+   * scripts that process long texts.
    */
   private static final long MAX_WORK = 20_000_000;
 

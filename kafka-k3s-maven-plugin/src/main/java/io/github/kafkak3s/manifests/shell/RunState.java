@@ -47,8 +47,9 @@ final class RunState {
   int conditionDepth;
 
   /**
-   * The result that the last shell test would have on an unformatted Kafka disk. The value is
-   * {@code UNKNOWN} unless that test checked for {@code meta.properties} and could not be decided.
+   * The result that the most recent shell test would have if the Kafka disk were unformatted. The
+   * value is {@code UNKNOWN} unless that test checked for {@code meta.properties} and its actual
+   * result is unknown.
    */
   TriState onNewDisk = TriState.UNKNOWN;
 
@@ -70,12 +71,11 @@ final class RunState {
   int handledFailures;
 
   /**
-   * The number of enclosing commands that are followed by a command that reads their exit status
-   * through {@code $?}.
+   * The number of enclosing commands whose exit status is checked afterwards through {@code $?}.
    */
   int statusReads;
 
-  /** The reason for the first failing branch, or null if no branch has failed. */
+  /** The reason why the first failing branch failed, or null if no branch has failed. */
   Issue failure;
 
   /**
@@ -136,7 +136,7 @@ final class RunState {
     }
   }
 
-  /** Records a program invocation, ignoring repetitions by a loop. */
+  /** Records a program invocation, unless it repeats a recent invocation, as happens in a loop. */
   void recordCommand(Command command) {
     int first = Math.max(0, commands.size() - 30);
     for (Command other : commands.subList(first, commands.size())) {
@@ -147,7 +147,10 @@ final class RunState {
     commands.add(command);
   }
 
-  /** Records a program that becomes the container's main process, once per invocation. */
+  /**
+   * Records a program that becomes the container's main process. A repeated invocation replaces the
+   * earlier record.
+   */
   void recordMainProcess(Command command) {
     ScriptRun.Start start = new ScriptRun.Start(
         command, environment(state), unsetVariableNames(state), writtenFiles(state));
@@ -182,7 +185,6 @@ final class RunState {
     state.variables.put(name, state.allexport ? changed.with(ShellVariable.Export.YES) : changed);
   }
 
-  /** Marks the value of a variable as unknown. */
   void markVariableUnknown(String name) {
     state.variables.put(name, variable(name).withUnknownValue());
   }

@@ -15,9 +15,10 @@ final class SampleLines {
   private SampleLines() {}
 
   /**
-   * Returns the edited text, or null if the edit changes none of the samples.
+   * Applies an edit to a partly unknown line. Returns null if the edit changes none of the samples.
    *
-   * @param sought the text that the edit searches for; its substrings are added to the samples
+   * @param sought the text that the edit searches for; its substrings are used as additional sample
+   *     values
    */
   static String editPartlyKnownText(String line, String sought, UnaryOperator<String> edit) {
     List<String> texts = new ArrayList<>(TEXTS);

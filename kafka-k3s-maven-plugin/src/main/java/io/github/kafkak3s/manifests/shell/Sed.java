@@ -14,7 +14,8 @@ record Sed(RunState run, Filters filters) {
    *
    * @param text the replacement, or null if the command deletes the line
    * @param global whether every match in a line is replaced
-   * @param isCertain whether the pattern is fully known; if not, a match may stay unchanged
+   * @param isCertain whether the pattern is fully known; if not, a line that appears to match may
+   *     actually stay unchanged
    */
   record Edit(Regex regex, String text, boolean global, boolean isCertain) {}
 

@@ -53,7 +53,8 @@ final class SedReader {
       part.append(c);
       if (c == '\\' && at < text.length()) {
         char next = text.charAt(at++);
-        // An escaped delimiter is a literal, but keep the backslash if it is a regex metacharacter.
+        // An escaped delimiter is a literal character, so drop the backslash, unless the delimiter
+        // is also a regex metacharacter.
         if (next == delimiter && ".*[]^$+?(){}|&".indexOf(next) < 0) {
           part.setLength(part.length() - 1);
         }

@@ -18,7 +18,10 @@ import java.util.SortedMap;
  * all results are unknown.
  */
 public final class Shell {
-  /** The cache of parsed scripts. Each script runs once per pod. */
+  /**
+   * The parsed scripts, keyed by their text. They are cached because the same script is simulated
+   * once for each pod.
+   */
   private final Map<String, Script> parses = new HashMap<>();
 
   /** Returns whether a text is a valid shell variable name. */

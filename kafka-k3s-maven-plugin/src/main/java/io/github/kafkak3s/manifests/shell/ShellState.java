@@ -121,7 +121,9 @@ final class ShellState {
     });
   }
 
-  /** Fills in unknown variable values from the given known values. */
+  /**
+   * Replaces each unknown variable value with the value from the given map, if that value is known.
+   */
   void fillInUnknownValues(Map<String, ShellVariable> known) {
     known.forEach((name, variable) -> {
       ShellVariable mine = variables.get(name);
@@ -136,7 +138,7 @@ final class ShellState {
     });
   }
 
-  /** Returns the exit status negated by {@code !}. */
+  /** Returns the exit status that results from applying the {@code !} operator. */
   static int negateStatus(int status) {
     return status == UNKNOWN ? UNKNOWN : status == 0 ? 1 : 0;
   }

@@ -52,7 +52,6 @@ public final class ShellText {
         : raw.equals(ANY) ? UNKNOWN : new ShellText(collapseUnknownParts(raw));
   }
 
-  /** Returns the concatenation of this text and another. */
   public ShellText plus(ShellText other) {
     return ofRaw(raw + other.raw);
   }
@@ -97,7 +96,6 @@ public final class ShellText {
     return raw.indexOf(GAP) < 0;
   }
 
-  /** Collapses adjacent unknown parts into one. */
   static String collapseUnknownParts(String raw) {
     if (!raw.contains("\0\0")) {
       return raw;

@@ -29,7 +29,6 @@ record ShellVariable(String value, Export export, boolean maybeUnset) {
     return new ShellVariable(value, newExport, maybeUnset);
   }
 
-  /** Returns a copy whose value is unknown. */
   ShellVariable withUnknownValue() {
     return new ShellVariable(ShellText.ANY, export, true);
   }

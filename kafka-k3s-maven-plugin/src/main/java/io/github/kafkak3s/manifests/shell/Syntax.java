@@ -35,8 +35,8 @@ final class Syntax {
    *
    * @param then the command to run on success, or null
    * @param otherwise the command to run on failure, or null
-   * @param isList whether this is {@code &&} or {@code ||}, which keep the condition's status if
-   *     nothing else runs
+   * @param isList whether this is {@code &&} or {@code ||}; if the second command does not run,
+   *     these operators keep the exit status of the condition
    */
   record Choice(Node condition, Node then, Node otherwise, boolean isList) implements Node {}
 
@@ -69,8 +69,8 @@ final class Syntax {
    * A {@code while}, {@code until} or {@code for} loop.
    *
    * @param name the loop variable of {@code for}, or null
-   * @param words the words that {@code for} iterates over, or null if the body may not run once per
-   *     word
+   * @param words the words that {@code for} iterates over; null for other loops, and if the body
+   *     contains {@code break} or {@code continue}
    */
   record Loop(Node condition, String name, List<Word> words, Node body, int line) implements Node {}
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-/** Thrown when the parser meets invalid or unsupported shell syntax. */
+/** Thrown when the parser encounters invalid or unsupported shell syntax. */
 final class SyntaxException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -18,7 +18,6 @@ enum TriState {
     };
   }
 
-  /** Converts this value to an exit status. */
   int toExitStatus() {
     return switch (this) {
       case YES -> 0;

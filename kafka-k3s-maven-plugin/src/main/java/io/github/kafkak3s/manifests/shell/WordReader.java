@@ -86,7 +86,10 @@ record WordReader(Cursor in) {
     return (in.peek() == '<' || in.peek() == '>') && in.peekRaw(1) == '(';
   }
 
-  /** Parses up to the first unnested character in {@code ends}, without consuming it. */
+  /**
+   * Parses a word up to the first of the given terminator characters that is outside nested quotes
+   * and expansions. The terminator is not consumed.
+   */
   private Word parseWordUntil(String ends, boolean inQuotes) throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();

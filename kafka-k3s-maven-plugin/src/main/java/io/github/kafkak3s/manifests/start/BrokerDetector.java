@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Guesses whether a container with an unknown image runs a Kafka node. The evidence is
- * broker-specific variables and files, or a Kafka-like name together with a broker port or data
- * volume. The name alone is not enough, because exporters, consoles, Connect, registries, ZooKeeper
- * and clients have similar names.
+ * Guesses whether a container with an unknown image runs a Kafka node. A container qualifies if it
+ * has broker-specific variables and files, or a Kafka-like name together with a broker port or data
+ * volume. The name alone is not enough, because exporters, consoles, Kafka Connect, schema
+ * registries, ZooKeeper and clients have similar names.
  */
 public record BrokerDetector(
     Workload workload, Container container, Environment environment, ContainerFiles files) {
@@ -72,8 +72,9 @@ public record BrokerDetector(
 
   /**
    * Returns the image family whose entrypoint a container uses. Bitnami's image is republished
-   * under many names, so it is recognized by its variables, together with its mount paths or an
-   * explicit log directory. The container must not also set variables of other images.
+   * under many names, so it is also recognized by its environment variables, combined with its
+   * mount paths or an explicit log directory. That fallback applies only if the container sets no
+   * variables that belong to other images.
    */
   static KafkaImage imageFamily(Container container, Environment environment) {
     KafkaImage named = container.image().kafkaImageFamily();
@@ -84,8 +85,8 @@ public record BrokerDetector(
     List<String> own = names.stream().filter(KafkaImage.BITNAMI::isOwnVariable).toList();
     boolean hasMount = container.mounts().stream()
         .anyMatch(mount -> BITNAMI.matcher(mount.path()).matches());
-    // Custom images also use the KAFKA_CFG_ prefix, so also require one of the other variables that
-    // control Bitnami's scripts.
+    // The KAFKA_CFG_ prefix is not enough, because custom images use it too. Require at least one
+    // other variable that is specific to Bitnami's scripts.
     boolean hasOwnLogDirs = own.contains(BITNAMI_PREFIX + "LOG_DIRS")
         && own.stream().anyMatch(name -> !name.startsWith(BITNAMI_PREFIX));
     boolean hasOthers = names.stream()
@@ -135,8 +136,8 @@ public record BrokerDetector(
   public static List<Container.Mount> persistentMounts(Workload workload, Container container) {
     List<Container.Mount> lasting = new ArrayList<>();
     for (Container.Mount mount : container.mounts()) {
-      // Treat the mount as persistent if it names a volume claim template. Do the same for a
-      // misspelt volume name, which the API server will reject.
+      // Treat the mount as persistent if it refers to a volume claim template, or to an undefined
+      // volume. The latter is probably a misspelt name, which the API server will reject.
       boolean isClaim = workload.findClaimTemplate(mount.volume()).isPresent()
           || workload.volume(mount.volume()).isEmpty();
       if (!mount.readOnly()

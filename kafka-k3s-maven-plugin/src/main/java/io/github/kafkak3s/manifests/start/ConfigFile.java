@@ -85,7 +85,6 @@ public record ConfigFile(
     return source.kind() + "/" + source.namespace() + "/" + source.name() + "/" + key;
   }
 
-  /** Returns a copy of this file with a different path and mount. */
   ConfigFile withPathAndMount(String other, Container.Mount otherMount) {
     return new ConfigFile(other, source, key, keyPlace, text, otherMount, properties);
   }

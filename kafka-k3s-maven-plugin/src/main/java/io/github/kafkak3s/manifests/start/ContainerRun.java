@@ -9,8 +9,6 @@ import java.util.List;
 /**
  * The scripts and commands that one container of a Kafka pod runs.
  *
- * @param isInit whether the container is an init container
- * @param scripts the scripts that were analyzed
  * @param runs the result of each script, in the order of {@code scripts}
  * @param commands the programs invoked, either by the scripts or directly
  */

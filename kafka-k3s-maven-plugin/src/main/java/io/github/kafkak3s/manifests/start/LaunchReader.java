@@ -100,7 +100,8 @@ final class LaunchReader {
       Environment environment) {
     LaunchReader reader = new LaunchReader(shell, pod, container, files, environment);
     List<LocatedWord> words = new ArrayList<>();
-    // Keep the YAML scalars by text, to locate the lines of inline scripts.
+    // Index the YAML scalars by their text, so that the lines of an inline script can be mapped
+    // back to source locations.
     Map<String, YamlScalar> scalars = new HashMap<>();
     for (YamlScalar word : container.commandLine()) {
       words.add(
@@ -354,7 +355,8 @@ final class LaunchReader {
 
   /**
    * Returns whether a file is definitely absent because it is in an emptyDir that no container has
-   * written to. This holds only for init containers, since regular containers run concurrently.
+   * written to. This can be determined only for init containers, because regular containers run
+   * concurrently.
    */
   private boolean isAbsent(String path) {
     Optional<Container.Mount> mount = container.mountOf(path);
@@ -471,7 +473,10 @@ final class LaunchReader {
     }
   }
 
-  /** Returns the variables that a script has changed, each located at its assignment. */
+  /**
+   * Returns the variables that a script has changed. The source location of each variable is the
+   * script line that assigns it.
+   */
   private Map<String, Variable> findChangedVariables(
       Map<String, ShellText> exported, LocatedText script) {
     Map<String, Variable> changed = new LinkedHashMap<>();

@@ -59,8 +59,9 @@ public final class Placeholders {
   }
 
   /**
-   * Returns the first {@code $NAME} in a listener or quorum property. In other properties, such as
-   * passwords and class names, a dollar sign may be literal.
+   * Returns the first {@code $NAME} reference in a listener or quorum property. Other properties
+   * are not searched, because a dollar sign may be literal in values such as passwords and class
+   * names.
    */
   public static Optional<Reference> findUnbracedReferenceInAddress(String option, String text) {
     Matcher name = WITHOUT_BRACES.matcher(text);

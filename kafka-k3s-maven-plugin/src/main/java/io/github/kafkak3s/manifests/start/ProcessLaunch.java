@@ -54,9 +54,11 @@ public record ProcessLaunch(
    *
    * @param program the tool, with the location of the invocation
    * @param arguments the arguments after {@code format}
-   * @param unwritten the file arguments that are not mounted and that the script writes only later
+   * @param unwritten the files that are passed as arguments but do not exist yet, because the
+   *     script writes them only later
    * @param container the container that runs the command
-   * @param missing the properties file argument, if that file definitely does not exist
+   * @param missing the path of the properties file passed to the command, if that file definitely
+   *     does not exist
    */
   public record FormatCall(
       LocatedWord program,
@@ -86,7 +88,10 @@ public record ProcessLaunch(
     }
   }
 
-  /** Returns the mounted ConfigMap or Secret file that a text is an exact copy of, if any. */
+  /**
+   * Returns the mounted ConfigMap or Secret file that the given text was copied from unchanged, if
+   * any.
+   */
   Optional<ConfigFile> findOriginalFile(LocatedText text) {
     for (ConfigFile file : configs) {
       if (file.text().text().equals(text.text()) && file.text().place().equals(text.place())) {

@@ -48,8 +48,8 @@ public record ResolvedPod(
 
   /**
    * Returns whether a script modifies the image's entrypoint scripts, which makes their behaviour
-   * unknown. For example, users added steps to {@code /etc/confluent/docker/ensure} before that
-   * image could format disks.
+   * unknown. For example, with older Confluent images that could not format disks, users often
+   * appended a format step to {@code /etc/confluent/docker/ensure}.
    */
   public boolean changesEntrypoint() {
     return main.kind() == ProcessLaunch.Kind.ENTRYPOINT
@@ -110,8 +110,8 @@ public record ResolvedPod(
   }
 
   /**
-   * Returns whether a mounted file may reach Kafka as a copy. This is the case if a script mentions
-   * the file, or if code that could not be analyzed may derive Kafka's properties file from it.
+   * Returns whether Kafka may read a copy of a mounted file. This is the case if a script mentions
+   * the file, or if code that could not be analyzed may generate Kafka's properties file from it.
    */
   public boolean mayBeCopied(ConfigFile file) {
     boolean isUnseen =

@@ -84,7 +84,8 @@ public final class StartReader {
       List<Unresolved> unresolved = new ArrayList<>();
       Launched main = traceContainer(pod, container, volumes, unresolved);
       ProcessLaunch launch = main.traceContainer();
-      // A sidecar may use the Kafka image only for its CLI tools.
+      // Check what the container actually runs, because a sidecar may use the Kafka image only for
+      // its CLI tools.
       boolean isKafka = isKafka(container, launch);
       if (isKafka
           || BrokerDetector.isCandidate(pod.workload(), container)
@@ -162,7 +163,8 @@ public final class StartReader {
         hasNodeVariables(container)
             || isImageOfKafka(container.image()) && !BrokerDetector.usesTools(launch)
             || mentionsKafka(launch) && !BrokerDetector.namesOtherProgram(container.image());
-      // Another program in the image may start Kafka, such as a Python launcher.
+      // The main process is not Kafka, but it may be a launcher, such as a Python script, that
+      // starts Kafka.
       case OTHER ->
         launch.scripts().isEmpty()
             && isImageOfKafka(container.image())
@@ -199,7 +201,10 @@ public final class StartReader {
     return false;
   }
 
-  /** A cheap check of whether a container may start Kafka, made before its command is analyzed. */
+  /**
+   * Returns whether a container may start Kafka. This is a quick check that runs before the
+   * container's command is analyzed.
+   */
   private static boolean mayRunKafka(Container container) {
     return isNamedKafka(container)
         || container.commandLine().stream()

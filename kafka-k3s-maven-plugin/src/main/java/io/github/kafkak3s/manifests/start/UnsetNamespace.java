@@ -67,7 +67,8 @@ public final class UnsetNamespace {
   }
 
   /**
-   * Returns the namespace used in the bundle's host names, or an empty string if they use several.
+   * Returns the namespace used in the bundle's host names. Returns {@link #ANY} if no host name
+   * contains a namespace, and an empty string if they use several.
    */
   private String name() {
     if (name == null) {

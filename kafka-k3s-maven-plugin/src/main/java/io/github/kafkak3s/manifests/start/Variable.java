@@ -25,9 +25,9 @@ public record Variable(
     CONFIG_MAP,
     /** A key of a Secret; its value is never shown. */
     SECRET,
-    /** Set by Kubernetes or the image, such as {@code HOSTNAME}. */
+    /** A variable set by Kubernetes or the image, such as {@code HOSTNAME}. */
     POD,
-    /** Set by the command line or a start script. */
+    /** A variable set by the command line or a start script. */
     SCRIPT
   }
 

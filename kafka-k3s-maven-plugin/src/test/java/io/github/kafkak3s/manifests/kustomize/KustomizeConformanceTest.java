@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that {@code lint} builds the same objects from a kustomization as {@code kubectl
- * kustomize}. Otherwise it must report an unsupported feature, or the reason that Kustomize fails.
+ * kustomize}. If the results differ, {@code lint} must report either an unsupported feature or the
+ * reason why Kustomize fails.
  */
 class KustomizeConformanceTest {
   /** A comma-separated list of extra directories with kustomizations to compare. */
@@ -73,9 +74,10 @@ class KustomizeConformanceTest {
   }
 
   /**
-   * Compares the overlays in {@code kustomize/overlays.txt}, which starts with their base. Each
-   * overlay starts with {@code == <outcome>: <name>} and its kustomization; {@code @ <file>} starts
-   * another file. A line that the linter must reject ends with {@code # here}.
+   * Compares the overlays in {@code kustomize/overlays.txt}. That file starts with the shared base.
+   * Each overlay begins with a line {@code == <outcome>: <name>}, followed by its kustomization. A
+   * line {@code @ <file>} starts an additional file. Lines that the linter must reject end with
+   * {@code # here}.
    */
   @TestFactory
   Stream<DynamicTest> matchesKustomizeForOverlays(@TempDir Path root) throws IOException {
@@ -130,7 +132,10 @@ class KustomizeConformanceTest {
     return tests.stream();
   }
 
-  /** Writes the files of a case, and returns the marked lines as {@code file:line}. */
+  /**
+   * Writes the files of a test case, and returns the lines marked with {@code # here} as {@code
+   * file:line}.
+   */
   private static List<String> write(Path directory, String text) throws IOException {
     Map<String, String> files = new TreeMap<>();
     List<String> marked = new ArrayList<>();
@@ -161,7 +166,8 @@ class KustomizeConformanceTest {
     boolean isComponent = set.kustomizations().stream()
         .anyMatch(
             each -> each.is("Component") && FileNames.directory(each.file()).equals(name));
-    // Kustomize builds an object without apiVersion, which kubectl then rejects (KK1008).
+    // Also skip objects without an apiVersion. Kustomize builds them, but kubectl then rejects them
+    // (KK1008).
     boolean isIncomplete = set.otherDocuments().stream()
         .anyMatch(stray -> stray.at("kind") != null && stray.at("metadata", "name") != null);
     if (isComponent

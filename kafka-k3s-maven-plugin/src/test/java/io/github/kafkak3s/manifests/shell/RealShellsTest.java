@@ -42,7 +42,10 @@ class RealShellsTest {
   private static final List<String> ALLOWED_UNRESOLVED = List.of(
       "echo with a backslash", "a script that takes ", "the format of printf", "the arithmetic ");
 
-  /** A shell to test, with or without environment values that are hidden from the interpreter. */
+  /**
+   * The shells to test. Some variants also pass environment variables whose values are hidden from
+   * the interpreter.
+   */
   enum Shells {
     DASH(false, false, "dash"),
     BUSYBOX(false, false, "busybox", "sh"),
@@ -134,7 +137,8 @@ class RealShellsTest {
   }
 
   /**
-   * Matches a text against a prediction in which an unknown line represents any number of lines.
+   * Returns whether an actual text matches the simulated text, in which an unknown line represents
+   * any number of lines.
    */
   private static boolean covers(String raw, String known) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;

@@ -11,7 +11,10 @@ import io.github.kafkak3s.manifests.nodes.NodeOption;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the SASL/PLAIN user of each broker and controller is known to its peers. */
+/**
+ * Checks that the SASL/PLAIN credentials that each broker and controller sends are accepted by the
+ * other Kafka nodes.
+ */
 record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   private static final String MECHANISM = "PLAIN";
   private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
@@ -36,7 +39,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
     }
   }
 
-  /** Returns another node with the same listener. */
+  /** Returns another Kafka node in the cluster that has a listener with the same name, if any. */
   private Optional<KafkaNode> findOtherNodeWithListener(PeerListener peer) {
     List<KafkaNode> nodes =
         peer.listener().isController() ? cluster.controllers() : cluster.brokers();
@@ -94,8 +97,8 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   }
 
   /**
-   * Returns the PLAIN login module if there is exactly one. It defines both the node's own
-   * credentials and the users that the node accepts.
+   * Returns the listener's PLAIN login module if there is exactly one. The module defines both the
+   * node's own credentials and the users that the node accepts.
    */
   private static Optional<Module> findPlainLoginModule(JaasSource text, PeerListener peer) {
     List<Module> modules = text.modules(peer.listener()).stream()
@@ -104,7 +107,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
     return modules.size() == 1 ? Optional.of(modules.get(0)) : Optional.empty();
   }
 
-  /** Returns whether a text is a literal value without placeholders. */
+  /** Returns whether a value is non-empty and contains no placeholders. */
   private static boolean isLiteralValue(String text) {
     return !text.isEmpty() && text.chars().noneMatch(c -> "\0$%{<@".indexOf(c) >= 0);
   }

@@ -63,8 +63,10 @@ final class PodSecurity {
    *
    * @param container the container's name, or an empty string for a pod-level field
    * @param what the field and its value, as shown in messages
-   * @param place the source location of the field, or of the container list for a container's field
-   * @param isHostPort whether the field is a {@code hostPort}, which no security context can allow
+   * @param place the source location of the field; for a container's field, the location of the
+   *     container list
+   * @param isHostPort whether the field is a {@code hostPort}, which cannot be fixed by changing
+   *     the security context
    */
   record Violation(String container, String what, Place place, boolean isHostPort) {
     Violation(String container, String what, Place place) {
@@ -191,7 +193,7 @@ final class PodSecurity {
     }
   }
 
-  /** Checks the fields that both pods and containers have. */
+  /** Checks the security context fields that can be set on both pods and containers. */
   private static void checkSharedContextFields(YamlNode context, Consumer<String> own) {
     for (String profile : List.of("seccompProfile", "appArmorProfile")) {
       String type = context.textAt(profile, "type");
@@ -222,7 +224,10 @@ final class PodSecurity {
     }
   }
 
-  /** Returns whether the pod has a user namespace, in which root has no rights on the node. */
+  /**
+   * Returns whether the pod runs in its own user namespace, where root has no privileges on the
+   * Kubernetes node.
+   */
   private boolean hasUserNamespace() {
     return version >= USER_NAMESPACES && workload.podSpec().textAt("hostUsers").equals("false");
   }

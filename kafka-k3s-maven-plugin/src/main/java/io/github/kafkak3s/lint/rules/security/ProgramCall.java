@@ -11,12 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A program that a container runs, in a script or as its command.
- *
- * @param container the container
- * @param command the call
- */
+/** A program invocation in a container, either in a script or as the container's command. */
 record ProgramCall(Container container, Command command) {
   /** Returns the programs that a node's init containers and Kafka container run, in order. */
   static List<ProgramCall> of(KafkaNode node) {

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * KK8015: reports SCRAM between Kafka nodes that cannot work. SCRAM credentials are stored in the
- * metadata, which a node can read only after it has authenticated.
+ * KK8015: reports SCRAM configurations that prevent Kafka nodes from authenticating to each other.
+ * SCRAM credentials are stored in the cluster metadata, which a node can read only after it has
+ * authenticated.
  */
 public final class ScramOnController implements LintRule {
   /** The flags of {@code kafka-storage format} that take a value. */
@@ -45,8 +46,8 @@ public final class ScramOnController implements LintRule {
   }
 
   /**
-   * Returns whether a client listener accepts connections without SCRAM, which a script needs in
-   * order to add the first SCRAM user.
+   * Returns whether a client listener accepts connections without SCRAM. A script needs such a
+   * listener to create the first SCRAM user.
    */
   private static boolean acceptsOtherMechanism(KafkaNode node) {
     for (NodeListener listener : node.listeners()) {
@@ -109,8 +110,8 @@ public final class ScramOnController implements LintRule {
   }
 
   /**
-   * Returns whether a disk is formatted without SCRAM credentials. The entrypoints of apache/kafka
-   * and cp-kafka add none, while Bitnami's entrypoint does.
+   * Returns whether the format step stores no SCRAM credentials. The entrypoints of apache/kafka
+   * and cp-kafka never add credentials, whereas Bitnami's entrypoint does.
    */
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
     return switch (format.by()) {

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * KK8019: reports a SealedSecret or similar resource that creates its Secret under a different name
- * or namespace than the pods use.
+ * or namespace than the pods expect.
  */
 public final class SealedScope implements LintRule {
   private static final String PREFIX = "sealedsecrets.bitnami.com/";
@@ -75,8 +75,8 @@ public final class SealedScope implements LintRule {
   }
 
   /**
-   * Reports a resource that would create a Secret that a workload is missing, but creates the
-   * Secret in the wrong namespace or under the wrong name.
+   * Reports a resource that appears to provide a workload's missing Secret, but creates that Secret
+   * in the wrong namespace or under the wrong name.
    */
   private static void checkNearMatch(
       Workload workload, Reference reference, SecretSource source, Reporter reporter) {

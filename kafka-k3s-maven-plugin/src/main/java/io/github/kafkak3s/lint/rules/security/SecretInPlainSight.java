@@ -31,8 +31,8 @@ public final class SecretInPlainSight implements LintRule {
   private static final String REPLACED = "password-placeholder";
 
   /**
-   * Matches text that mentions Kafka or SASL. It identifies Kafka credentials even in the settings
-   * of other programs.
+   * Matches text that mentions Kafka or SASL. Used to recognize Kafka credentials, even in the
+   * settings of other programs.
    */
   private static final Pattern KAFKA = Pattern.compile("(?i)kafka|sasl\\.");
 
@@ -89,8 +89,8 @@ public final class SecretInPlainSight implements LintRule {
   }
 
   /**
-   * Checks a value for passwords. If its name indicates a password, the whole value is checked;
-   * otherwise it is searched for {@code password=…}.
+   * Checks a setting for passwords. If the setting's name indicates a password, the whole value is
+   * treated as one. Otherwise the value is searched for {@code password=…}.
    */
   private static void checkTextForPasswords(
       Reporter reporter,

@@ -7,17 +7,16 @@ import io.github.kafkak3s.manifests.start.WrittenText;
 import java.util.List;
 
 /**
- * An entry of a Secret manifest with readable content. The value must never appear in a message.
+ * An entry of a Secret manifest whose value is readable. The value must never appear in a message.
  *
- * @param key the key
  * @param place the source location of the key
- * @param written the value as written
+ * @param written the value as written in the manifest
  * @param text the decoded value, or the value as written if it is not base64
  */
 record SecretText(String key, Place place, String written, String text) {
   /**
-   * Returns the keys of a Secret that are not empty, not encrypted by SOPS, and not replaced by
-   * another tool before the manifest is applied.
+   * Returns the readable entries of a Secret. Skips values that are empty, encrypted by SOPS, or
+   * replaced by another tool before the manifest is applied.
    */
   static List<SecretText> of(K8sObject secret) {
     if (secret.node().at("sops") != null) {

@@ -27,7 +27,10 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
   private static final Set<String> MOVERS =
       Set.of("cp", "mv", "install", "mkdir", "chmod", "chown", "chgrp", "ls", "echo", "rm");
 
-  /** Prefixes of the properties for keys, credentials and config providers. */
+  /**
+   * The name prefixes of the Kafka properties that configure keys, credentials and config
+   * providers.
+   */
   private static final List<String> OPTIONS =
       List.of("ssl.", "sasl.", "listener.name.", "config.providers", "super.users");
 

@@ -15,7 +15,6 @@ public final class SecretVolumes {
     return !secretNamesIn(workload, volume).isEmpty();
   }
 
-  /** Returns the names of the Secrets in a volume. */
   public static Set<String> secretNamesIn(Workload workload, String volume) {
     return Reference.ofVolumes(workload.volume(volume).stream().toList()).stream()
         .filter(reference -> reference.kind().equals("Secret"))

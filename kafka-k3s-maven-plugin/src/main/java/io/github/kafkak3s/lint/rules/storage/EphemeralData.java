@@ -33,8 +33,8 @@ public final class EphemeralData implements ClusterRule {
               .consequence("every restart of the pod deletes all replicas of this broker")
               .about(emptied.directory().path()));
       for (LogDirectory directory : broker.logDirectories()) {
-        // Skip the metadata directory of a dedicated broker: the broker can restore its metadata
-        // log, and KK6010 reports that directory.
+        // Skip the metadata log directory unless the cluster has a single node: a broker can
+        // restore its metadata log from the controllers, and KK6010 reports that directory.
         boolean holdsData = cluster.isSingleNode() || !LogDirOutsideVolume.isMetadata(directory);
         if (holdsData && !directory.isOnPersistentVolume()) {
           report(reporter, cluster, broker, directory);
@@ -43,7 +43,10 @@ public final class EphemeralData implements ClusterRule {
     }
   }
 
-  /** Reports nodes with a custom image and unknown roles that have no persistent volume at all. */
+  /**
+   * Reports Kafka nodes that have no persistent volume at all, among those that use a custom image
+   * and whose roles are unknown.
+   */
   private static void checkCustomImages(Reporter reporter, KafkaCluster cluster) {
     for (KafkaNode node : cluster.nodesWithUnknownRoles()) {
       if (!node.image().isKnown()
@@ -78,7 +81,8 @@ public final class EphemeralData implements ClusterRule {
     boolean isGoneWithPod =
         directory.kind() == Kind.EMPTY_DIR || !directory.path().startsWith("/");
     String log = "the log directory of " + broker.workload().displayName();
-    // An unknown image may keep its data on a PVC that is mounted read-only by mistake.
+    // The data path of an unknown image is only a guess. The data may be meant for a PVC that is
+    // mounted read-only by mistake, so report only a warning in that case.
     boolean mayBeOnClaim = !directory.path().startsWith("/")
         && PersistentMount.of(broker).filter(claim -> claim.mount().readOnly()).isPresent();
     reportNotPersistent(broker, directory, log, reporter)
@@ -133,8 +137,8 @@ public final class EphemeralData implements ClusterRule {
               ? ""
               : ", and set %s to %s/data".formatted(propertyNameOf(directory), BITNAMI_DATA));
     }
-    // Do not suggest log.dirs: setting any property in a variable discards all of the image's
-    // defaults.
+    // Do not suggest setting log.dirs here, because the Apache image discards all of its defaults
+    // as soon as any property is set through an environment variable.
     if (node.image().isApache()
         && node.declared().all().stream().noneMatch(NodeOption::isWritten)) {
       return "mount %s at %s, with subPath: logs"
@@ -151,9 +155,9 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /**
-   * Returns the kind of PVC to recommend. A plain PVC is recommended only for a bare Pod, because a
-   * Deployment with a plain PVC would start the new broker on a disk that the old broker still uses
-   * (KK2120).
+   * Returns the kind of PVC to recommend in the help text. A standalone PVC is recommended only for
+   * a bare Pod, because a Deployment would start the new broker on a disk that the old broker is
+   * still using (KK2120).
    */
   private static String recommendedClaim(KafkaNode broker) {
     return broker.workload().object().is("Pod")

@@ -8,17 +8,18 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The GC log that {@code kafka-run-class} enables for a server, or that {@code KAFKA_GC_LOG_OPTS}
- * configures.
+ * The GC log of a Kafka node, as enabled by {@code kafka-run-class} or configured by {@code
+ * KAFKA_GC_LOG_OPTS}.
  *
  * @param directory the directory of the log files
- * @param mebibytes the maximum total size of the current and rotated files. {@code filecount}
- *     excludes the current file (JDK manual, "java", section "-Xlog Output Mode").
+ * @param mebibytes the maximum total size of the current file and the rotated files. The JVM's
+ *     {@code filecount} counts only the rotated files (JDK manual, "java", section "-Xlog Output
+ *     Mode").
  */
 record GcLog(String directory, long mebibytes) {
   /**
-   * The total size with the start script's defaults since Kafka 3.9:
-   * {@code filecount=10,filesize=100M}.
+   * The total GC log size with the defaults that Kafka's start script has used since 3.9: {@code
+   * filecount=10,filesize=100M}.
    */
   private static final long DEFAULT_MEBIBYTES = 11 * 100;
 
@@ -35,7 +36,10 @@ record GcLog(String directory, long mebibytes) {
     return node.environment().text("KAFKA_GC_LOG_OPTS").flatMap(GcLog::parse);
   }
 
-  /** Returns {@code LOG_DIR}, or the default of the image. */
+  /**
+   * Returns the directory for application logs: the value of {@code LOG_DIR}, or the image's
+   * default if that variable is not set.
+   */
   private static Optional<String> directory(KafkaNode node) {
     if (!node.environment().lacks("LOG_DIR")) {
       return node.environment().text("LOG_DIR").filter(path -> path.startsWith("/"));
@@ -62,7 +66,7 @@ record GcLog(String directory, long mebibytes) {
     return Optional.empty();
   }
 
-  /** Returns the size of one file in MiB; the JVM's default is 20. */
+  /** Returns the maximum size of one GC log file in MiB. The JVM's default is 20 MiB. */
   private static long parseFileSizeMebibytes(String text) {
     String value = extractOptionValue(text, "filesize=");
     if (value.isEmpty()) {

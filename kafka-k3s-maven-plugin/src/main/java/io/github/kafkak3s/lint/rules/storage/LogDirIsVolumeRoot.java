@@ -28,7 +28,10 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   /** Matches commands that may read the names of the files to remove from a pipe. */
   private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
 
-  /** Programs that remove nothing, and {@code find} operators that exclude a name. */
+  /**
+   * Words that show that a command does not delete {@code lost+found}: programs that never delete
+   * files, and {@code find} operators that exclude a name.
+   */
   private static final Set<String> KEEPING = Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
 
   /** Matches the documented names of block storage classes and provisioners. */
@@ -36,8 +39,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
       "longhorn|rbd|cinder|vsphere|linstor|portworx|block|disk|hcloud|hetzner|managed-(?:csi|premium)|\\b(?:gp[23]|io[12]|ebs|pd|rwo|ssd|iscsi|bv|dobs)\\b");
 
   /**
-   * Matches the names of storage whose new volumes may have no lost+found, such as directories, XFS
-   * and ZFS.
+   * Matches the names of storage types whose new volumes may have no {@code lost+found}, such as
+   * host directories, XFS and ZFS.
    */
   private static final Pattern MAY_BE_EMPTY = Pattern.compile("path|local|fs|rwx");
 
@@ -46,7 +49,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
     for (LogDirectory directory : node.logDirectories()) {
       ManifestSet set = reporter.bundle().set();
       StorageClass storageClass = StorageClass.of(set.objects(), directory.storageClass());
-      // Trust only an explicit storage class, because the default differs between clusters.
+      // Assume that a new volume is empty only if its storage class is set explicitly, because the
+      // default class differs between Kubernetes clusters.
       boolean isEmpty =
           directory.storageClass().isPresent() && storageClass.isWorldWritableDirectory()
               || fsType(storageClass).equals("xfs")
@@ -55,8 +59,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
           && directory.isVolumeRoot()
           && !isEmpty
           && !removesLostAndFound(node)) {
-        // A non-CSI PersistentVolume in the manifests is usually a manually created directory
-        // rather than a block device with lost+found.
+        // Do not assume a block device if the PVC binds to a non-CSI PersistentVolume in the
+        // manifests. Such a volume is usually a manually created directory without lost+found.
         boolean isDisk = isBlockStorage(storageClass)
             && directory.boundVolumes(set.objects(), node.podName()).stream()
                 .allMatch(each -> each.object().node().at("spec", "csi") != null);

@@ -37,7 +37,10 @@ public final class NetworkFilesystem implements TemplateRule {
     }
   }
 
-  /** The source location and description of a network filesystem in the bundle. */
+  /**
+   * A network filesystem found in the bundle, with its source location and a description for
+   * messages.
+   */
   record Found(Place place, String what) {}
 
   /** Returns the network filesystem that a log directory is on, if any. */

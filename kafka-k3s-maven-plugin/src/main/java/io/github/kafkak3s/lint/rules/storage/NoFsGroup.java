@@ -9,8 +9,8 @@ import io.github.kafkak3s.manifests.nodes.LogDirectory;
 import java.util.Optional;
 
 /**
- * KK6004: reports a non-root Kafka that may be unable to write to its volume. A new block volume is
- * owned by root unless {@code fsGroup} is set.
+ * KK6004: reports a Kafka container that runs as a non-root user and may be unable to write to its
+ * volume. A new block volume is owned by root unless {@code fsGroup} is set.
  */
 public final class NoFsGroup implements TemplateRule {
   @Override
@@ -70,8 +70,8 @@ public final class NoFsGroup implements TemplateRule {
   }
 
   /**
-   * Returns whether the volume is world-writable. Returns false for the default storage class,
-   * which is unknown.
+   * Returns whether the volume is known to be world-writable. Returns false if the PVC uses the
+   * default storage class, because that class differs between clusters.
    */
   private static boolean isWorldWritable(ManifestModel bundle, LogDirectory directory) {
     return directory.storageClass().isPresent()

@@ -16,8 +16,9 @@ import java.util.Set;
 /**
  * An init container command that changes the owner or permissions of a log directory's volume.
  *
- * @param container the container's name
- * @param user the uid of the new owner, or empty if it is unknown or other users also get access
+ * @param container the name of the init container
+ * @param user the UID of the new owner; empty if the UID is unknown or if the command also grants
+ *     access to other users
  * @param place the source location of the command
  */
 record OwnerChange(String container, Optional<String> user, Place place) {

@@ -16,16 +16,16 @@ import java.util.Optional;
  *
  * @param source {@code persistentVolumeClaim} or {@code hostPath}
  * @param namespace the namespace of the PVC, or an empty string for a hostPath
- * @param name the name of the PVC, or the path on the node
- * @param below the directory within the volume
+ * @param name the name of the PVC, or the path on the Kubernetes node
+ * @param below the path of the log directory within the volume
  */
 record SharedDirectory(String source, String namespace, String name, String below) {
   private static final String CLAIM = "persistentVolumeClaim";
   private static final String HOST_PATH = "hostPath";
 
   /**
-   * Returns a node's log directories that are on a named PVC or a hostPath rather than a claim
-   * template.
+   * Returns the log directories that a Kafka node could share with other pods: those on a
+   * standalone PVC or a hostPath. Directories on a volume claim template are never shared.
    */
   static List<SharedDirectory> of(KafkaNode node) {
     List<SharedDirectory> shared = new ArrayList<>();

@@ -23,7 +23,8 @@ public final class UnboundedRetention implements LintRule {
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
-    // If the bundle has several clusters, it is unknown which cluster a script connects to.
+    // Consider the topics that scripts create only if the bundle has one cluster. With several
+    // clusters, it is unknown which cluster a script connects to.
     List<TopicCall> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
     for (KafkaNode node : bundle.firstNodes()) {
       Options options = node.declared();
@@ -49,8 +50,9 @@ public final class UnboundedRetention implements LintRule {
   }
 
   /**
-   * Reports size limits that exceed the disk. Each partition needs its retention size plus the
-   * active segment, which Kafka never deletes, and the metadata log shares the disk.
+   * Reports retention size limits that add up to more than the disk can hold. Each partition needs
+   * its retention size plus the active segment, which Kafka never deletes. The metadata log also
+   * needs space on the same disk.
    */
   private static void checkPartitionsFitDisk(
       ManifestModel bundle, List<TopicCall> created, KafkaNode node, Reporter reporter) {

@@ -52,13 +52,12 @@ public final class UnusableVolume implements LintRule {
   }
 
   /**
-   * A PVC or a claim template.
+   * A PVC or a volume claim template.
    *
    * @param displayName the kind and name, as shown in messages
    * @param namespace the namespace, or an empty string if it is not set
-   * @param name the PVC's name, or for a template the common prefix of its PVCs
-   * @param spec the PVC {@code spec}
-   * @param pods the number of PVCs
+   * @param name the name of the PVC; for a template, the name prefix of the PVCs that it creates
+   * @param pods the number of PVCs, which for a template is one per pod
    */
   private record Claim(
       String displayName, String namespace, String name, YamlMap spec, int pods, K8sObject object) {

@@ -63,9 +63,9 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   /**
-   * Reports a command whose failure the Job's script ignores. The risk is low if the Job cannot
-   * complete until Kafka responds, because the command then fails only in unusual cases. Otherwise
-   * the command may run before Kafka is up and fail unnoticed.
+   * Reports a command whose failure the Job's script ignores. If the script waits for Kafka or
+   * fails without it, the risk is low, because the command then rarely fails. Otherwise the command
+   * may run before Kafka is up and fail unnoticed.
    */
   private static void reportIgnoredFailure(
       JobScript.IgnoredFailure hidden, JobScript script, Reporter reporter) {
@@ -112,8 +112,8 @@ public final class JobNotRerunnable implements LintRule {
   }
 
   private static void checkTtl(K8sObject job, Reporter reporter) {
-    // The generated restore Job may have a TTL: running it again does nothing, and keeping its
-    // finished pod would keep a PVC in use.
+    // Exempt the generated restore Job. Running it again has no effect, and it needs a TTL because
+    // its finished pod would otherwise keep a PVC in use.
     boolean isRestore =
         job.node().at("spec", "template", "metadata", "labels", "kafka-k3s/backup") != null;
     if (job.node().at("spec", "ttlSecondsAfterFinished") != null && !isRestore) {

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /**
  * A shell script in the command of a Job.
  *
- * @param text the script's source
- * @param run the result of interpreting the script
+ * @param text the script's source code
+ * @param run the result of simulating the script
  */
 record JobScript(String text, ScriptRun run) {
   private static final Pattern CHANGING =
@@ -55,8 +55,8 @@ record JobScript(String text, ScriptRun run) {
   }
 
   /**
-   * Returns whether the Job fails as long as no broker responds, because a failing Kafka tool ends
-   * the script.
+   * Returns whether the script fails when no broker is reachable, because it runs a Kafka tool
+   * whose failure ends the script.
    */
   boolean failsWithoutKafka() {
     return run.commands().stream()

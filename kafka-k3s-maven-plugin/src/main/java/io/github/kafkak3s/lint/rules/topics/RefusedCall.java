@@ -25,8 +25,8 @@ final class RefusedCall {
   record Problem(String message, String help) {}
 
   /**
-   * Returns the problem if the call always fails. Topic configs are validated against the nodes'
-   * Kafka release.
+   * Returns the reason why a call always fails, or empty if it may succeed. Topic configs are
+   * validated against the Kafka release that the nodes run.
    */
   static Optional<Problem> of(Command command, List<KafkaNode> nodes) {
     if (!command.name().matches("kafka-topics(\\.sh)?")) {
@@ -47,7 +47,8 @@ final class RefusedCall {
       if (refused.isPresent()) {
         return Optional.of(new Problem(refused.get(), "correct the argument of kafka-topics"));
       }
-      // Kafka's tools accept abbreviated option names.
+      // Match only the start of --bootstrap-server, because Kafka's tools accept abbreviated option
+      // names.
       hasServer |= word.startsWith("--b")
           || word.startsWith("-b")
           || word.equals("--help")
