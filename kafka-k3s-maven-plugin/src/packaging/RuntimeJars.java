@@ -34,7 +34,10 @@ import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
 public final class RuntimeJars {
   private static final String ROOT_PACKAGE = "io/github/kafkak3s";
 
-  /** The oldest Java that a supported Kafka image may contain. */
+  /**
+   * The Java release to compile for, which is the oldest release that a supported Kafka image may
+   * contain.
+   */
   private static final String JAVA_RELEASE = "11";
 
   private static final Map<String, String> MANIFEST_ATTRIBUTES =
@@ -86,7 +89,10 @@ public final class RuntimeJars {
     }
   }
 
-  /** Returns the entries of one jar by name. The manifest sorts first, as a jar requires. */
+  /**
+   * Returns the entries of one jar, sorted by name. This order puts the manifest first, as the jar
+   * format requires.
+   */
   private static Map<String, byte[]> entries(String name, Path classes, Path directory)
       throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();

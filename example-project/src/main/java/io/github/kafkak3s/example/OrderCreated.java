@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 /**
  * The event that is published when a customer places an order.
  *
- * @param orderId letters, digits and hyphens
- * @param customerId letters, digits and hyphens
- * @param totalCents the order total in euro cents, not negative
- * @param at when the order was created
+ * @param orderId the order ID, which may contain only letters, digits and hyphens
+ * @param customerId the customer ID, which may contain only letters, digits and hyphens
+ * @param totalCents the order total in euro cents; must not be negative
+ * @param at the time at which the order was created
  */
 public record OrderCreated(String orderId, String customerId, long totalCents, Instant at) {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,64}");
@@ -24,7 +24,10 @@ public record OrderCreated(String orderId, String customerId, long totalCents, I
     }
   }
 
-  /** Returns the event as JSON; ids and numbers need no escaping. */
+  /**
+   * Returns the event as JSON. No escaping is needed, because the constructor restricts the
+   * characters in the IDs.
+   */
   public String toJson() {
     return "{\"orderId\":\"%s\",\"customerId\":\"%s\",\"totalCents\":%d,\"at\":\"%s\"}"
         .formatted(orderId, customerId, totalCents, at);

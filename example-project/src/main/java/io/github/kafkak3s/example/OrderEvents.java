@@ -7,11 +7,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * Publishes order events. The order ID is the record key, so events for the same order keep their
- * sequence.
+ * Publishes order events. The order ID is the record key, so consumers receive the events of an
+ * order in the sequence in which they were sent.
  */
 public final class OrderEvents implements AutoCloseable {
-  /** The topic that order events are published to. */
   public static final String TOPIC = "orders.created";
 
   private final Producer<String, String> producer;

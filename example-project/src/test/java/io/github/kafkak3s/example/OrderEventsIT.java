@@ -27,8 +27,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the publisher against the brokers from kafka.yaml, which {@code kafka-k3s:start} runs for
- * this module.
+ * Tests the publisher against the brokers that kafka.yaml defines. The {@code kafka-k3s:start} goal
+ * starts these brokers for this module.
  */
 class OrderEventsIT {
   private static final int ORDERS = 1_000;
@@ -58,7 +58,8 @@ class OrderEventsIT {
         OrderCreated order = new OrderCreated("o-" + i, "c-7", 1999, Instant.now());
         acknowledged.add(events.publish(order).toCompletableFuture());
         if (i == ORDERS / 2) {
-          // Wait for the first half, then send the rest with only two of three brokers running.
+          // Wait until the first half of the orders is acknowledged, then send the second half with
+          // only two of the three brokers running.
           CompletableFuture.allOf(acknowledged.toArray(CompletableFuture[]::new))
               .join();
           kill("orders-1");
@@ -73,7 +74,10 @@ class OrderEventsIT {
         new KafkaProducer<>(client(user), new StringSerializer(), new StringSerializer()));
   }
 
-  /** Loads the client config (bootstrap servers and credentials) for a user from kafka.yaml. */
+  /**
+   * Loads the client config (bootstrap servers and credentials) of a user who is declared in
+   * kafka.yaml.
+   */
   private static Properties client(String user) throws IOException {
     return load(Path.of(System.getProperty("kafka-k3s.users"), user + ".properties"));
   }

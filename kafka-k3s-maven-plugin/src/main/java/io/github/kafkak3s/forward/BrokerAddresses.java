@@ -33,8 +33,9 @@ final class BrokerAddresses {
    * The last Fetch version whose response omits the new leader's address (KIP-951). Capping Fetch
    * at this version lets the proxy pass records through without parsing them.
    *
-   * <p>Produce cannot be capped: from version 12 it adds partitions to transactions, and clients
-   * rely on this based on the {@code transaction.version} feature (KIP-890).
+   * <p>Produce cannot be capped in the same way. Since version 12, a Produce request also adds the
+   * partition to the transaction, and clients rely on that behaviour if the {@code
+   * transaction.version} feature enables it (KIP-890).
    */
   private static final short MAX_FETCH_VERSION = 15;
 

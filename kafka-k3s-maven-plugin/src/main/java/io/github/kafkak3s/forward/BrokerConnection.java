@@ -19,8 +19,8 @@ record BrokerConnection(Optional<SSLContext> tls) {
   /**
    * Creates a connection factory from client settings.
    *
-   * @param file a properties file with the client's {@code ssl.} settings; empty if the brokers do
-   *     not use TLS
+   * @param file a properties file with the client's {@code ssl.*} settings. The file is empty if
+   *     the brokers do not use TLS
    */
   static BrokerConnection of(Path file) throws IOException {
     Properties options = new Properties();

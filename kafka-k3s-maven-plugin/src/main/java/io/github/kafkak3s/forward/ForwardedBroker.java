@@ -27,8 +27,8 @@ record ForwardedBroker(
   private static final int BUFFER = 64 * 1024;
 
   /**
-   * A pending request is dropped after this many later requests, because Produce requests with
-   * acks=0 never get a response.
+   * The number of later requests after which the proxy stops tracking an unanswered request. The
+   * limit is needed because Produce requests with {@code acks=0} never get a response.
    */
   private static final int MAX_PENDING_REQUESTS = 100_000;
 
@@ -71,8 +71,8 @@ record ForwardedBroker(
   }
 
   /**
-   * Proxies a client connection. Closes it if the broker is unreachable, so that the client
-   * retries.
+   * Proxies a client connection. If the broker is unreachable, closes the connection so that the
+   * client retries.
    */
   private void connect(Socket client) {
     try {
@@ -100,7 +100,7 @@ record ForwardedBroker(
         }
       }
     } catch (IOException e) {
-      // The client or the broker closed the connection.
+      // The client or the broker closed the connection, which is not an error.
     } finally {
       close(from);
       close(to);

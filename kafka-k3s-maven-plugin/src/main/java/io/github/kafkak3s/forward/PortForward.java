@@ -19,9 +19,9 @@ final class PortForward {
       Pattern.compile("Forwarding from 127\\.0\\.0\\.1:([0-9]+) .*");
 
   /**
-   * Matches kubectl's output after the pod was replaced; older kubectl versions then keep running
-   * without forwarding. "error copying from" is excluded because it only means that one client
-   * disconnected early.
+   * Matches the errors that kubectl prints after the pod was replaced. Older kubectl versions keep
+   * running after such an error, but no longer forward the port. The message "error copying from"
+   * is not matched, because it only means that one client disconnected early.
    */
   private static final Pattern FAILED =
       Pattern.compile("(?i)(?!.*error copying from).*(\\berror\\b|lost connection).*");

@@ -18,9 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A baseline of known findings to fix later. The file has one line per finding, starting with its
- * fingerprint. Several lint executions, such as the modules of a build, may share a file; each
- * replaces only its own lines. Tracks which entries still match a finding.
+ * A baseline of known findings to fix later. The baseline file has one line per finding, starting
+ * with the finding's fingerprint. Several lint executions, such as the modules of a build, may
+ * share a file, and each execution replaces only its own lines. An instance also tracks which
+ * entries still match a finding.
  */
 public final class Baseline {
   private static final String HEADER =
@@ -28,8 +29,8 @@ public final class Baseline {
           + " A line that matches nothing any more is reported.\n";
 
   /**
-   * Matches a baseline line. The lint execution is optional because older versions did not write
-   * it.
+   * Matches a line of the baseline file. The ID of the lint execution is optional, because older
+   * versions of the plugin did not write it.
    */
   private static final Pattern LINE =
       Pattern.compile("([0-9a-f]{32})(?: (.*?/)(?= KK[0-9]{4} ))?(.*)");
@@ -43,7 +44,6 @@ public final class Baseline {
     this.file = file;
   }
 
-  /** Returns an empty baseline. */
   public static Baseline none() {
     return new Baseline("");
   }
@@ -52,7 +52,7 @@ public final class Baseline {
    * Parses a baseline, skipping lines that are not entries.
    *
    * @param file the file name to show in messages
-   * @param lint the ID of the lint execution: a path that ends with {@code /}
+   * @param lint the ID of the current lint execution, which is a path that ends with {@code /}
    */
   public static Baseline parse(String file, String text, String lint) {
     Baseline baseline = new Baseline(file);
@@ -71,7 +71,11 @@ public final class Baseline {
     return baseline;
   }
 
-  /** Returns whether the text after a fingerprint names a retired rule. */
+  /**
+   * Returns whether a baseline entry belongs to a retired rule.
+   *
+   * @param text the part of the entry that follows the fingerprint, starting with the rule ID
+   */
   private static boolean isRetired(String text) {
     return RuleTable.find(text.strip().split(" ")[0])
         .filter(RuleTable.Row::isRetired)
@@ -133,7 +137,7 @@ public final class Baseline {
     return isKnown;
   }
 
-  /** Returns a KK0009 finding for each entry that matched nothing. */
+  /** Returns a KK0009 finding for each baseline entry that did not match any finding. */
   List<Finding> staleEntryFindings() {
     Findings findings = new Findings();
     own.forEach((fingerprint, line) -> {

@@ -3,15 +3,15 @@ package io.github.kafkak3s.lint;
 import java.util.List;
 
 /**
- * The findings of one bundle, before external suppressions, rule overrides and the baseline are
- * applied. Immutable.
+ * The immutable result of checking one bundle. Suppressions outside the bundle, rule overrides and
+ * the baseline have not been applied yet.
  *
  * @param subject the checked bundle
- * @param findings the findings not suppressed within the bundle, ordered by file, line, column and
- *     rule ID, followed by problems with the suppressions
- * @param suppressed the findings suppressed within the bundle
- * @param superseded the findings hidden by a more specific finding; suppressions and baseline
- *     entries for them still count as used
+ * @param findings the findings that are not suppressed within the bundle, ordered by file, line,
+ *     column and rule ID, followed by the findings about the suppressions themselves
+ * @param suppressed the findings that are suppressed within the bundle
+ * @param superseded the findings that are hidden by a more specific finding. Suppressions and
+ *     baseline entries that match them still count as used
  */
 public record BundleFindings(
     LintInput subject,

@@ -12,6 +12,5 @@ public interface ClusterRule extends LintRule {
     }
   }
 
-  /** Checks one Kafka cluster. */
   void check(KafkaCluster cluster, Reporter reporter);
 }

@@ -79,8 +79,8 @@ final class Decisions {
   }
 
   /**
-   * Returns the locations of overrides that disable a rule without findings. Call after all
-   * findings were processed.
+   * Returns the locations of overrides that disable a rule that reported nothing. Call this method
+   * after all findings have been processed.
    */
   Set<Place> unusedLocations() {
     Set<Place> unneeded = new HashSet<>(resolve(new Findings()).keySet());
@@ -88,7 +88,10 @@ final class Decisions {
     return unneeded;
   }
 
-  /** Returns findings for invalid and unused overrides. Call after all findings were processed. */
+  /**
+   * Returns findings for invalid and unused overrides. Call this method after all findings have
+   * been processed.
+   */
   List<Finding> invalidOrUnusedOverrides() {
     Findings faults = new Findings();
     resolve(faults).forEach((place, id) -> {

@@ -19,7 +19,10 @@ final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** Returns the identity of a finding: its object, its path and the fingerprint of its key. */
+  /**
+   * Returns the identity of a finding, which consists of the Kubernetes object, the path within
+   * that object, and the hash of the given key.
+   */
   static Finding.Identity identity(ObjectFinding found, String key) {
     ObjectFinding named = found.isInOwnFile() ? found : found.canonical();
     return new Finding.Identity(objectIdOf(named), relativePointerOf(named), of(key));
@@ -32,7 +35,8 @@ final class Fingerprint {
   }
 
   /**
-   * Returns the key of a finding. It includes the directory, but not the line number or file name.
+   * Returns the text that is hashed to get a finding's fingerprint. It includes the directory, but
+   * not the line number or file name.
    */
   static String key(ObjectFinding found) {
     Place place = found.place();
@@ -72,10 +76,12 @@ final class Fingerprint {
   }
 
   /**
-   * Returns the value that a finding points to. For a block scalar, returns only the affected line.
+   * Returns the YAML value that a finding points to. For a block scalar, returns only the affected
+   * line.
    */
   static String valueTextOf(ObjectFinding found, String pointer) {
-    // A value set by a patch exists only in the patched object, not in the source object.
+    // Use the patched object if the finding is in a patch, because a value that a patch sets does
+    // not exist in the source object.
     Optional<K8sObject> holder = found
         .written()
         .filter(object -> object.file().equals(found.place().file()))

@@ -9,9 +9,9 @@ import java.util.List;
  * @param file the file name
  * @param line the 1-based line of the comment
  * @param column the 1-based column of the {@code #}
- * @param target the line that the comment applies to: the next non-comment line if the comment is
- *     on its own line, and otherwise the same line
- * @param text the text after the marker
+ * @param target the line that the comment applies to. This is the next non-comment line if the
+ *     comment is on its own line, and otherwise the comment's line
+ * @param text the text that follows {@code kafka-k3s:ignore}
  */
 record IgnoreComment(String file, int line, int column, int target, String text) {
   /** The maximum number of suppression comments read per file. */
@@ -20,8 +20,8 @@ record IgnoreComment(String file, int line, int column, int target, String text)
   private static final String MARKER = "kafka-k3s:ignore";
 
   /**
-   * Collects up to {@link #MAX_COMMENTS} suppression comments from a text. A text without comments
-   * costs only one search.
+   * Collects up to {@link #MAX_COMMENTS} suppression comments from a file's content. A file without
+   * such comments is scanned only once.
    */
   static void collect(String file, String text, List<IgnoreComment> comments) {
     int line = 1;
@@ -51,15 +51,15 @@ record IgnoreComment(String file, int line, int column, int target, String text)
       if (isAlone && line >= target) {
         target = line + linesToNextNonComment(text, end + 1);
       }
-      // Consecutive comment lines share the same target.
+      // Consecutive comment lines all apply to the same line, so they reuse its number.
       comments.add(new IgnoreComment(file, line, column, isAlone ? target : line, rest.strip()));
       at = end < 0 ? -1 : text.indexOf(MARKER, end);
     }
   }
 
   /**
-   * Returns the index of the # that precedes a position, skipping whitespace, or {@code start - 1}
-   * if there is none.
+   * Returns the index of the {@code #} that directly precedes index {@code at}, ignoring
+   * whitespace. Returns {@code start - 1} if there is no such character.
    */
   private static int hashBefore(String text, int start, int at) {
     int hash = at - 1;

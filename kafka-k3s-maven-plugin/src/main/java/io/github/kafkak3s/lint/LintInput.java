@@ -6,10 +6,7 @@ import io.github.kafkak3s.manifests.files.ManifestRules;
 import java.util.List;
 
 /**
- * A bundle to lint, with its parse errors.
- *
- * @param bundle the model of the bundle
- * @param faults the errors found while reading the files
+ * A bundle to lint, together with the errors that were found while its files were read and parsed.
  */
 public record LintInput(ManifestModel bundle, List<Finding> faults) {
   public LintInput {
@@ -17,8 +14,8 @@ public record LintInput(ManifestModel bundle, List<Finding> faults) {
   }
 
   /**
-   * Returns whether all objects of a kind are known, so that a missing object definitely does not
-   * exist.
+   * Returns whether all objects of a kind are known. If so, an object that is not in the bundle
+   * definitely does not exist.
    */
   public boolean hasAll(String kind) {
     for (Finding fault : faults) {

@@ -14,17 +14,18 @@ import java.util.function.UnaryOperator;
 /**
  * The result of a lint run.
  *
- * @param findings the findings, ordered by file, line, column and rule ID; limited to the
- *     {@link LintRun#MAX_FINDINGS} most severe
- * @param counts the number of findings per severity, including those over the limit
- * @param causes the number of root causes: errors that do not follow from another reported error
+ * @param findings the findings, ordered by file, line, column and rule ID. Only the {@link
+ *     LintRun#MAX_FINDINGS} most severe findings are included
+ * @param counts the number of findings per severity, including findings that exceed that limit
+ * @param causes the number of root causes, which are errors that do not result from another
+ *     reported error
  * @param suppressed the number of suppressed findings
  * @param baselined the number of findings hidden by the baseline
  * @param rules the rules that were run, ordered by area
  * @param files the number of files read
  * @param isFailure whether the build should fail
- * @param proofs the fault-tolerance proofs of up to {@link LintRun#MAX_PROOFS} bundles' clusters;
- *     empty unless requested
+ * @param proofs the fault-tolerance proofs of the clusters, limited by {@link LintRun#MAX_PROOFS}.
+ *     The list is empty unless proofs were requested
  */
 public record LintReport(
     List<Finding> findings,
@@ -65,14 +66,16 @@ public record LintReport(
         List.of());
   }
 
-  /** Returns a copy with each finding rewritten. The rewrite must keep the severity. */
+  /**
+   * Returns a copy in which the given function has been applied to each finding. The function must
+   * not change the severity.
+   */
   public LintReport withEachFinding(UnaryOperator<Finding> rewrite) {
     List<Finding> rewritten = findings.stream().map(rewrite).toList();
     return new LintReport(
         rewritten, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
-  /** Returns the total number of findings. */
   public int total() {
     return counts.values().stream().mapToInt(Integer::intValue).sum();
   }

@@ -23,11 +23,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A lint run over a sequence of bundles. Counts all findings and keeps the most severe. Not
- * thread-safe.
+ * A lint run over a sequence of bundles. It counts all findings but keeps only the most severe.
+ * This class is not thread-safe.
  */
 public final class LintRun {
-  /** The maximum number of findings kept. GitHub shows only the top 5,000. */
+  /**
+   * The maximum number of findings to keep in a report. It matches the 5,000 results that GitHub
+   * shows at most.
+   */
   public static final int MAX_FINDINGS = 5_000;
 
   /** The maximum number of fault-tolerance proofs in a report. */
@@ -58,8 +61,8 @@ public final class LintRun {
   private EnvironmentAdvice advice = EnvironmentAdvice.NONE;
 
   /**
-   * Whether the finding limit is reached, so that further findings are only counted. Read by the
-   * checking threads.
+   * Whether the finding limit has been reached, so that further findings are only counted. The
+   * field is volatile because the threads that check bundles read it.
    */
   private volatile boolean onlyCounts;
 
@@ -67,9 +70,10 @@ public final class LintRun {
    * Starts a run.
    *
    * @param rules the rules to run
-   * @param today the date against which the {@code until} of suppressions is compared
+   * @param today the current date, which determines whether a suppression with {@code until=} has
+   *     expired
    * @param baseline the known findings to hide
-   * @param keepsAll whether to keep every finding, as needed to write a baseline
+   * @param keepsAll whether to keep every finding, which is necessary for writing a baseline
    */
   public LintRun(
       Collection<ListedRule> rules, LocalDate today, Baseline baseline, boolean keepsAll) {
@@ -88,7 +92,11 @@ public final class LintRun {
     this.outside = new Suppressions(today);
   }
 
-  /** Adds suppression comments from files outside the bundles, keyed by file name. */
+  /**
+   * Adds the suppression comments of files outside the bundles.
+   *
+   * @param texts the file contents, keyed by file name
+   */
   public void addComments(Map<String, String> texts) {
     outside.addComments(texts);
   }
@@ -169,8 +177,8 @@ public final class LintRun {
     // keys cannot occur again.
     fingerprints.clear();
     for (ObjectFinding each : found.suppressed()) {
-      // The finding is already suppressed, but this call marks any matching suppression comment
-      // outside the bundle as used.
+      // The finding is already suppressed, but this call is still needed to mark any matching
+      // suppression comment outside the bundle as used.
       outside.covers(each);
       suppressed++;
     }
@@ -221,15 +229,15 @@ public final class LintRun {
   }
 
   /**
-   * Returns whether a finding was already reported. One line of kafka.yaml may affect many objects,
-   * and many overlays may share one base.
+   * Returns whether a finding was already reported. Duplicates occur because one line of kafka.yaml
+   * may affect many objects, and many overlays may share one base.
    */
   private boolean isDuplicate(ObjectFinding found, ManifestModel bundle) {
     Finding finding = found.finding();
     boolean isTraced = !found.place().equals(finding.place());
     String file = finding.place().file();
     String directory = bundle.set().directory();
-    // A directory without pods may belong to several bundles.
+    // Treat a directory without workloads as shared, because several bundles may include it.
     boolean isShared = bundle.workloads().isEmpty()
         || bundle.set().sharedFiles().containsKey(file)
         || !directory.isEmpty() && !file.startsWith(directory + "/");
@@ -324,7 +332,7 @@ public final class LintRun {
 
   /**
    * Returns whether a finding may be recorded in the baseline. Findings about stale generated
-   * output may not, because the checked manifests must match the committed files.
+   * output are never recorded, because the checked manifests must match the committed files.
    */
   private static boolean isForBaseline(Finding finding) {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);
@@ -337,10 +345,10 @@ public final class LintRun {
   }
 
   /**
-   * Returns the baseline text for all findings so far.
+   * Returns the content of a baseline file for all findings so far.
    *
-   * @param before the previous baseline text, or an empty string for a new baseline
-   * @param lint the ID of this lint execution: a path that ends with {@code /}
+   * @param before the previous content, or an empty string for a new baseline
+   * @param lint the ID of this lint execution, which is a path that ends with {@code /}
    */
   public String baselineText(String before, String lint) {
     List<Finding> findings = kept.values().stream()
@@ -352,7 +360,7 @@ public final class LintRun {
 
   /**
    * Returns the locations of unused rule overrides and of unused suppression comments outside the
-   * bundles. Call after all bundles were checked.
+   * bundles. Call this method after all bundles have been checked.
    */
   public Set<Place> unusedSuppressionLocations() {
     Set<Place> unneeded = new HashSet<>(outside.unusedLocations());
@@ -377,10 +385,10 @@ public final class LintRun {
   }
 
   /**
-   * Ends the run, reports unused suppressions, baseline entries and overrides, and returns the
-   * report.
+   * Ends the run and returns the report, after adding findings for unused suppressions, baseline
+   * entries and overrides.
    *
-   * @param settings the settings to apply to these final findings
+   * @param settings the settings to apply to the added findings
    */
   public LintReport finish(LintSettings settings) {
     addAll(outside.faults(), settings);

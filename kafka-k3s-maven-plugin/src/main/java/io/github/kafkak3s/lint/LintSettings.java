@@ -12,11 +12,11 @@ import java.util.TreeMap;
  * The lint settings of one kafka.yaml.
  *
  * @param rules the rule overrides, keyed by rule ID or slug
- * @param failOn the lowest severity that fails the build, or empty to never fail
- * @param ignoredInfos the IDs of rules whose info findings need no action here; they are hidden
- *     unless an override sets a severity
- * @param isCompiled whether the manifests were compiled from kafka.yaml; if so, info findings about
- *     intentional compiler output are hidden too
+ * @param failOn the lowest severity that fails the build, or empty if the build never fails
+ * @param ignoredInfos the IDs of rules whose info findings require no action in this project. These
+ *     findings are hidden unless an override sets a severity
+ * @param isCompiled whether the manifests were compiled from kafka.yaml. If so, info findings about
+ *     choices that the compiler makes on purpose are also hidden
  */
 public record LintSettings(
     Map<String, Decision> rules,

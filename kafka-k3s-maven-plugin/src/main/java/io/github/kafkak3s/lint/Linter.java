@@ -28,7 +28,7 @@ import java.util.function.Function;
  * causes.
  */
 final class Linter {
-  /** The maximum number of related locations per finding. */
+  /** The maximum number of related source locations that one finding lists. */
   private static final int MAX_RELATED = 20;
 
   private static final Comparator<ObjectFinding> BY_FINDING =
@@ -53,7 +53,10 @@ final class Linter {
     this.rules = List.copyOf(ordered);
   }
 
-  /** Adds a rule to the front of the order, ahead of the rules it supersedes. */
+  /**
+   * Adds a rule to the front of the ordered list, so that it comes before the rules that it
+   * supersedes.
+   */
   private static void addWithSuperseded(
       String id, Map<String, ListedRule> left, Deque<ListedRule> ordered) {
     ListedRule rule = left.remove(id);
@@ -102,8 +105,8 @@ final class Linter {
   }
 
   /**
-   * Appends "as built by" to each finding that arises only after Kustomize has transformed the
-   * source files.
+   * Appends "as built by" and the kustomization's directory to the message of each finding that
+   * exists only in the Kustomize output, and not in the source files.
    */
   private List<ObjectFinding> markKustomizeFindings(
       LintInput subject, List<ObjectFinding> findings) {
@@ -167,8 +170,8 @@ final class Linter {
   }
 
   /**
-   * Removes findings that a more specific rule also reports. A removed finding does not hide other
-   * findings.
+   * Removes each finding that overlaps with a finding of a more specific rule. A removed finding
+   * does not hide other findings.
    */
   private void removeSuperseded(
       LintInput subject,

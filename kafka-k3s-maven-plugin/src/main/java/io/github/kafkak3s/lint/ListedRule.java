@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A lint rule: its metadata from the rule table, and its implementation.
+ * A lint rule, consisting of its metadata from the rule table and its implementation.
  *
  * @param rule the rule's ID, name and default severity
  * @param maxSeverity the highest severity that its findings may have
- * @param isPerValue whether the rule may report several findings per Kubernetes object; otherwise
- *     they are merged into one
+ * @param isPerValue whether the rule may report several findings per Kubernetes object. If not,
+ *     they are merged into one finding
  * @param precedes the less specific rules that this rule supersedes
  * @param causes the IDs of the rules whose findings always cause this rule's findings, most likely
- *     first. Use {@link Reporter.FindingBuilder#causedBy} for case-specific causes
+ *     first. Use {@link Reporter.FindingBuilder#causedBy} for a cause that applies only to a single
+ *     finding
  * @param inKafkaYaml how the rule applies to manifests compiled from kafka.yaml
- * @param check the implementation
+ * @param check the rule's implementation
  */
 public record ListedRule(
     Rule rule,
@@ -36,8 +37,8 @@ public record ListedRule(
   }
 
   /**
-   * Returns only the rules that can report errors, which the {@code generate} goal runs. Skipping
-   * the others saves time, because class loading dominates in a cold JVM.
+   * Returns the rules that can report errors. The {@code generate} goal runs only these rules,
+   * which saves time because class loading dominates the run time in a cold JVM.
    */
   public static List<ListedRule> errorRules() {
     return rulesReportingAtLeast(Severity.ERROR);

@@ -12,6 +12,5 @@ public interface NodeRule extends LintRule {
     }
   }
 
-  /** Checks one Kafka node. */
   void check(KafkaNode node, Reporter reporter);
 }

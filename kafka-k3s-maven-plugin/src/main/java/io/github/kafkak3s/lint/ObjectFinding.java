@@ -7,19 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A finding together with the Kubernetes objects it refers to. Used while a bundle is being
- * checked.
+ * A finding together with the Kubernetes objects that it refers to. This type is used only while a
+ * bundle is being checked.
  *
- * @param about the name of the affected value, if the rule provided it
+ * @param about the name of the affected value, such as a Kafka config property, if the rule
+ *     provided it
  * @param host the affected host name, if the rule provided it
  * @param object the object that contains the finding's location
- * @param written the object as written in the source file; an overlay may rename it or move the
- *     value into another object
- * @param place the location in the bundle; the finding itself may point to the value's origin
- *     instead
- * @param first the finding that suppressions and baselines match instead of this one: the first of
- *     several merged findings, or this finding at its location before a patch
- * @param key the identity that is stable when lines move; empty if the finding is only counted
+ * @param written the object as written in the source file, before an overlay renamed it or moved
+ *     the value into another object
+ * @param place the location in the bundle. The finding itself may instead point to the source that
+ *     the value was generated from
+ * @param first the finding that suppressions and baselines are matched against in place of this
+ *     finding. It is either the first of several merged findings, or this finding at its location
+ *     before a patch was applied
+ * @param key the fingerprint key, which does not change when lines move, or an empty string if the
+ *     finding is only counted
  */
 record ObjectFinding(
     Finding finding,
@@ -126,7 +129,7 @@ record ObjectFinding(
     return one.isEmpty() || other.isEmpty() || one.equals(other);
   }
 
-  /** Returns a key that is equal for all findings at the same value location. */
+  /** Returns a key that is equal for all findings with the same file, line and JSON pointer. */
   Object valueKey() {
     Place at = finding.place();
     return List.of(at.file(), at.line(), at.pointer());

@@ -23,14 +23,18 @@ final class ObjectIndex {
   private final Map<String, NavigableMap<Start, K8sObject>> byFile = new HashMap<>();
   private final Map<String, K8sObject> kustomizations = new HashMap<>();
 
-  /** The keys and values that kustomizations added to objects, by file and position. */
+  /**
+   * The YAML keys and values that kustomizations added to objects, indexed by the file and position
+   * at which they are defined.
+   */
   private final Map<String, NavigableMap<Start, List<Part>>> parts = new HashMap<>();
 
   /**
-   * A key or value of an object that is defined outside the object's own file.
+   * A YAML key or value that belongs to an object but is defined in another file, such as a patch.
    *
    * @param place the location of the definition
-   * @param first the location of the value it replaced, or {@code place} if it replaced nothing
+   * @param first the location of the value that it replaced, or {@code place} if it replaced
+   *     nothing
    */
   private record Part(K8sObject object, Place place, Place first) {}
 
@@ -72,7 +76,9 @@ final class ObjectIndex {
     }
   }
 
-  /** Returns a placeholder for a Secret that a kustomization could not generate. */
+  /**
+   * Returns an empty Secret that substitutes for a Secret that a kustomization could not generate.
+   */
   private static K8sObject asSecret(K8sObject kustomization) {
     YamlScalar text = kustomization.node().emptyText();
     return new K8sObject(text.emptyMap().with(text.with("kind"), text.with("Secret")));
@@ -101,8 +107,8 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns the original location of a list item that a patch rewrote, or else the node's own
-   * location.
+   * Returns the original location of a list item that a patch rewrote. For any other YAML node,
+   * returns the node's own location.
    */
   private static Place locationBeforePatch(YamlNode node) {
     for (YamlMap.Entry entry : node.entriesAt()) {
@@ -125,16 +131,19 @@ final class ObjectIndex {
   }
 
   /**
-   * Attaches to a finding the objects that contain its location.
+   * Returns a finding together with the objects that contain its location.
    *
-   * @param checked the object that the rule checked, or null; needed because one patch may apply to
-   *     several objects
+   * @param checked the object that the rule checked, or null. It identifies the right object if one
+   *     patch applies to several objects
    */
   ObjectFinding locate(Finding finding, String about, K8sObject checked) {
     return locate(finding, about, checked, object -> false);
   }
 
-  /** Attaches the containing objects to a finding, preferring objects that are related to Kafka. */
+  /**
+   * Returns a finding together with the objects that contain its location. If several objects
+   * qualify, prefers those that are related to Kafka.
+   */
   ObjectFinding locate(
       Finding finding,
       String about,
@@ -184,8 +193,8 @@ final class ObjectIndex {
   }
 
   /**
-   * Returns the last object that starts at or before a location. Falls back to the file's first
-   * object, since a location may be the first line of the file.
+   * Returns the last object that starts at or before a location. Falls back to the first object in
+   * the file, because a finding may point to line 1, before any object starts.
    */
   private Optional<K8sObject> objectAt(Place place) {
     NavigableMap<Start, K8sObject> objects = byFile.get(place.file());

@@ -10,20 +10,20 @@ import java.util.Optional;
  */
 @FunctionalInterface
 public interface Origin {
-  /** The mapping for hand-written manifests, where each value is its own source. */
+  /** The mapping for hand-written manifests, which are not generated from another file. */
   Origin ITSELF = value -> Optional.empty();
 
   /**
-   * A value that a finding refers to.
+   * A manifest value that a finding refers to.
    *
-   * @param field the kafka.yaml field that fixes the finding, or an empty string to derive it from
-   *     the value
+   * @param field the kafka.yaml field to change in order to fix the finding, or an empty string if
+   *     the field should be derived from the value
    * @param about the name of the value, such as a Kafka config property, if the rule provided it
    * @param object the object that contains the value
    * @param pointer the JSON pointer of the value within the object
    * @param place the location of the value
-   * @param text the scalar's text, the affected line of a block scalar, or an empty string for
-   *     other nodes
+   * @param text the scalar's text, the affected line of a block scalar, or an empty string for a
+   *     map or list
    */
   record Value(
       String field, String about, K8sObject object, String pointer, Place place, String text) {}
@@ -36,6 +36,9 @@ public interface Origin {
    */
   record Source(Place place, boolean isKafkaYaml) {}
 
-  /** Returns the source of a value, or empty if the value is its own source. */
+  /**
+   * Returns the source that a value was generated from, or empty if the user edits the value
+   * directly.
+   */
   Optional<Source> of(Value value);
 }

@@ -3,12 +3,12 @@ package io.github.kafkak3s.lint;
 import java.util.Map;
 
 /**
- * How a rule applies to manifests that are compiled from kafka.yaml.
+ * Describes how a rule applies to manifests that are compiled from kafka.yaml.
  *
- * @param field the kafka.yaml field that fixes the finding if the value does not come from a field,
- *     or an empty string
- * @param help replacement help text for when kafka.yaml has no field for the rule's usual advice,
- *     or an empty string
+ * @param field the kafka.yaml field to change if the reported value cannot be traced back to a
+ *     field, or an empty string
+ * @param help the help text to show instead of the rule's usual advice if kafka.yaml has no field
+ *     for following that advice, or an empty string
  * @param isIgnored whether to hide the rule's info findings, because the output is intentional or
  *     cannot be configured yet
  */

@@ -15,7 +15,6 @@ public final class Placeholder {
 
   private Placeholder() {}
 
-  /** Returns whether a text is a placeholder. */
   public static boolean isPlaceholder(String text) {
     String word = text.strip().toLowerCase(Locale.ROOT);
     if (word.length() > 2 && word.startsWith("<") && word.endsWith(">")) {

@@ -11,11 +11,11 @@ import java.util.Locale;
 public record Precedence(String ruleId, Where where) {
   /** The scope within which two findings overlap. */
   enum Where {
-    /** The same value: the same file, line and JSON pointer. */
+    /** Findings overlap if they have the same file, line and JSON pointer. */
     VALUE,
-    /** The same Kubernetes object. */
+    /** Findings overlap if they are in the same Kubernetes object. */
     OBJECT,
-    /** Any objects that belong to the same Kafka cluster. */
+    /** Findings overlap if their objects belong to the same Kafka cluster. */
     CLUSTER,
     /**
      * Findings overlap if their host names belong to the same Service, because none of those names
@@ -25,7 +25,8 @@ public record Precedence(String ruleId, Where where) {
   }
 
   /**
-   * Parses an entry such as {@code object:KK3009}. Without a prefix, the scope is the same value.
+   * Parses a rule ID with an optional scope prefix, such as {@code object:KK3009}. The default
+   * scope is {@link Where#VALUE}.
    */
   static Precedence parse(String text) {
     int colon = text.indexOf(':');

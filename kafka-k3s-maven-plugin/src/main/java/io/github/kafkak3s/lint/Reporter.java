@@ -27,22 +27,21 @@ public final class Reporter {
   }
 
   /**
-   * Sets the object being checked. This is needed because one patch line may change several
-   * objects.
+   * Sets the object being checked. A finding's location alone may not identify the object, because
+   * one line of a patch can change several objects.
    */
   Reporter forObject(K8sObject checked) {
     object = checked;
     return this;
   }
 
-  /** Returns the bundle being checked. */
   public ManifestModel bundle() {
     return subject.bundle();
   }
 
   /**
-   * Returns whether all objects of a kind are known. If not, a URL, a chart or an unreadable file
-   * may define more.
+   * Returns whether all objects of a kind are known. If not, a remote resource, a Helm chart or an
+   * unreadable file may define more objects.
    */
   public boolean hasAll(String kind) {
     return subject.hasAll(kind);
@@ -51,9 +50,10 @@ public final class Reporter {
   /**
    * Reports a finding with the rule's default severity. Add details through the returned builder.
    *
-   * @param place the location of the problem; for a missing field, the key of the map that should
-   *     contain it
-   * @param message the problem, including any conflicting values, without a final period
+   * @param place the source location of the problem. For a missing field, pass the location of the
+   *     key of the map that should contain the field
+   * @param message a description of the problem, including any conflicting values, without a final
+   *     period
    */
   public FindingBuilder at(Place place, String message) {
     FindingBuilder report = new FindingBuilder(place, message);
@@ -92,8 +92,9 @@ public final class Reporter {
     }
 
     /**
-     * Marks a problem that needs a trigger, such as a node drain, to cause harm. It is a warning in
-     * hand-written manifests, but an error in generated manifests, which should never have it.
+     * Marks the problem as one that causes harm only after a trigger, such as a node drain. Such a
+     * finding is a warning in hand-written manifests. In generated manifests it is an error,
+     * because they should never have the problem.
      */
     public FindingBuilder markLatent() {
       return severity(bundle().context().isGenerated() ? Severity.ERROR : Severity.WARNING);
@@ -132,8 +133,8 @@ public final class Reporter {
     }
 
     /**
-     * Names the affected value, such as a Kafka config property. This distinguishes values that
-     * share a location, such as the properties inside one quoted string.
+     * Names the affected value, such as a Kafka config property. The name distinguishes values that
+     * share a source location, such as several properties inside one quoted string.
      */
     public FindingBuilder about(String name) {
       about = name;
@@ -149,8 +150,8 @@ public final class Reporter {
     }
 
     /**
-     * Reports the finding even on a non-Kafka workload, because it affects Kafka or fails the whole
-     * sync.
+     * Reports the finding even if it is in a workload that is unrelated to Kafka. Use this for
+     * problems that still affect Kafka or that make the whole sync fail.
      */
     public FindingBuilder affectsKafka() {
       affectsKafka = true;

@@ -16,7 +16,6 @@ public final class RulePages {
 
   private RulePages() {}
 
-  /** Returns the documentation page of a rule, if there is one. */
   public static Optional<String> text(Rule rule) {
     return RuleTable.find(rule.id()).map(row -> RuleTable.readPageBody(row.rule()));
   }

@@ -24,8 +24,9 @@ final class StartBlockers {
   }
 
   /**
-   * Describes how a cluster fails, with the rule IDs, such as {@code does not start (KK5001)}.
-   * Returns an empty string if no error stops it from starting, replicating and serving clients.
+   * Describes how a cluster fails and lists the responsible rule IDs, for example {@code does not
+   * start (KK5001)}. Returns an empty string if no error prevents the cluster from starting,
+   * replicating and serving clients.
    */
   String of(KafkaCluster cluster) {
     Set<String> ids = new TreeSet<>();

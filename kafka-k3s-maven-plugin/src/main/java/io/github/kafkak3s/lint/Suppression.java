@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param place the location of the suppression
  * @param rules the rule IDs or slugs, as written
- * @param until the last day on which the suppression applies, as written, if any
+ * @param until the last day on which the suppression applies, as unparsed text, or empty if it
+ *     never expires
  * @param reason the user's justification, or an empty string
  */
 record Suppression(Place place, List<String> rules, Optional<String> until, String reason) {

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The suppressions in YAML comments and object annotations. Tracks which of them match a finding,
- * and reports the others as KK0009.
+ * The suppressions in YAML comments and object annotations. Tracks which suppressions match a
+ * finding, and reports the unused ones as KK0009.
  */
 final class Suppressions {
   /** The name of the suppression annotation. */
@@ -36,7 +36,10 @@ final class Suppressions {
   private final Set<String> shared = new HashSet<>();
   private final Set<Place> expired = new HashSet<>();
 
-  /** A rule ID and the scope in which it is suppressed: a {@link Line} or an object's YAML node. */
+  /**
+   * A rule ID and the scope in which the rule is suppressed. The scope is either a {@link Line} or
+   * the YAML node of an object.
+   */
   private record Key(String ruleId, Object subject) {}
 
   private record Line(String file, int number) {
@@ -65,7 +68,7 @@ final class Suppressions {
   void addAll(ManifestSet set) {
     addComments(set.texts());
     addComments(set.sharedFiles());
-    // A suppression in a shared file may be needed by another bundle.
+    // Never report a suppression in a shared file as unused, because another bundle may need it.
     shared.addAll(set.sharedFiles().keySet());
     if (set.workloads().isEmpty()) {
       shared.addAll(set.texts().keySet());
@@ -179,8 +182,8 @@ final class Suppressions {
   }
 
   /**
-   * Returns the locations of suppressions that have expired or match no finding. Call after all
-   * findings were processed.
+   * Returns the locations of suppressions that have expired or match no finding. Call this method
+   * after all findings have been processed.
    */
   Set<Place> unusedLocations() {
     Set<Place> unneeded = new HashSet<>(expired);
@@ -196,7 +199,8 @@ final class Suppressions {
   }
 
   /**
-   * Returns findings for invalid and unused suppressions. Call after all findings were processed.
+   * Returns findings for invalid and unused suppressions. Call this method after all findings have
+   * been processed.
    */
   List<Finding> faults() {
     for (Entry entry : entries) {

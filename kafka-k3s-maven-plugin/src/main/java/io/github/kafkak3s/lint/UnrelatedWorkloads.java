@@ -72,7 +72,6 @@ final class UnrelatedWorkloads {
             && FATAL.contains(found.finding().impact());
   }
 
-  /** Returns the hosts to which Kafka nodes connect. */
   private List<ResolvedHost> hostsThatKafkaConnectsTo() {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
@@ -93,8 +92,8 @@ final class UnrelatedWorkloads {
     if (runsKafka || workload.containers().stream().anyMatch(ZooKeeper::runsIn)) {
       return runsKafka;
     }
-    // If no Kafka node was detected, a workload with kafka in its name may run Kafka from an
-    // unsupported image.
+    // If no Kafka node was detected, treat a workload with "kafka" in its name as related, because
+    // it may run Kafka from an unsupported image.
     boolean mayBeKafka = bundle.nodes().isEmpty() && workload.object().name().contains("kafka");
     return mayBeKafka
         || workload.allContainers().stream().anyMatch(UnrelatedWorkloads::hasTools)

@@ -12,6 +12,5 @@ public interface WorkloadRule extends LintRule {
     }
   }
 
-  /** Checks one workload. */
   void check(Workload workload, Reporter reporter);
 }

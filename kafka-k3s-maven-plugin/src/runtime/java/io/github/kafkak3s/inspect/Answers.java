@@ -35,8 +35,8 @@ final class Answers {
   private static final String MIN_ISR = "min.insync.replicas";
 
   /**
-   * The timeout for requests that may go to a broker that has just failed. Healthy brokers respond
-   * immediately.
+   * The timeout for requests that may go to a broker that has just failed. It can be short, because
+   * healthy brokers respond immediately.
    */
   private static final int PATIENCE_MILLIS = 5_000;
 
@@ -104,7 +104,8 @@ final class Answers {
   }
 
   /**
-   * Returns the results for the topics that still exist; a topic may be deleted after the listing.
+   * Returns the result of each per-topic request, skipping topics that were deleted after they were
+   * listed.
    */
   private static <T> Map<String, T> resultsOfExistingTopics(Map<String, KafkaFuture<T>> answers)
       throws ExecutionException, InterruptedException {
@@ -220,7 +221,8 @@ final class Answers {
   }
 
   /**
-   * Returns the running and the fenced brokers, or empty before Kafka 4.0, which lacks that API.
+   * Returns both the running and the fenced brokers. Returns empty before Kafka 4.0, which cannot
+   * list fenced brokers.
    */
   private Optional<Collection<Node>> listRegisteredBrokers() throws InterruptedException {
     DescribeClusterOptions options = new DescribeClusterOptions();

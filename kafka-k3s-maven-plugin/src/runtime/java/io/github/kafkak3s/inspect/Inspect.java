@@ -36,10 +36,11 @@ public final class Inspect {
   private Inspect() {}
 
   /**
-   * Prints the state of the cluster.
+   * Prints the state of the cluster. The client config is read from standard input, up to the first
+   * empty line.
    *
-   * @param arguments the path of this program's jar, which is deleted. The client config is read
-   *     from standard input, up to an empty line
+   * @param arguments a single argument: the path of this program's jar, which the program deletes
+   *     at startup
    */
   public static void main(String[] arguments) throws IOException {
     Files.deleteIfExists(Path.of(arguments[0]));
@@ -55,7 +56,7 @@ public final class Inspect {
     client.load(new StringReader(options.toString()));
     start(() -> {
           while (input.read() >= 0) {
-            // Standard input is still open, so the caller is still connected.
+            // Keep waiting: as long as standard input is open, the caller is still connected.
           }
           return "";
         })
@@ -65,7 +66,8 @@ public final class Inspect {
           return "";
         })
         .whenComplete((end, error) -> Runtime.getRuntime().halt(TOO_LATE));
-    // Kafka's client would log every failed connection attempt to standard error.
+    // Discard standard error, because Kafka's client would log every failed connection attempt
+    // there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     print(client, System.out);
     System.out.flush();

@@ -15,7 +15,8 @@ final class Wait {
   private Wait() {}
 
   /**
-   * Waits until a condition holds. A failed assertion or command inside the condition is retried.
+   * Waits until a condition holds. If an assertion or a command inside the condition fails, the
+   * condition is polled again.
    */
   static void until(String state, BooleanSupplier condition) {
     Instant deadline = Instant.now().plus(TIMEOUT);

@@ -75,7 +75,8 @@ class BrokerAddressesTest {
   }
 
   /**
-   * Produce must keep its version, because older versions do not add partitions to transactions.
+   * The Produce version must not be capped, because older Produce versions do not add partitions to
+   * transactions.
    */
   @Test
   void capsFetchVersionButNotProduce() {

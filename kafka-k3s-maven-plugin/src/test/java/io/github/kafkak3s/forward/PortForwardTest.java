@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the fake kubectl is a shell script")
 class PortForwardTest {
   /**
-   * A fake kubectl. The port it prints shows whether it was restarted (3) or its output was read to
-   * the end (2).
+   * A fake kubectl script. The forwarded port that it prints tells the test what happened: port 3
+   * means that the script was restarted, and port 2 means that its output was read to the end.
    */
   private static final String KUBECTL = """
       cd "$0"

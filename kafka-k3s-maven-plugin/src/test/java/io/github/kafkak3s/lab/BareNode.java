@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A Kafka node of {@link BareNodes}, with its properties file, directory and processes. Every wait
- * has a timeout and fails with the tail of the node's log.
+ * One Kafka node in a {@link BareNodes} environment, with its properties file, directory and
+ * processes. Every method that waits has a timeout, and its failure message includes the tail of
+ * the node's log.
  */
 public final class BareNode {
   /** The exit code and output of a finished process. */
@@ -61,7 +62,7 @@ public final class BareNode {
     return this;
   }
 
-  /** Sets JVM options, the equivalent of a pod's {@code KAFKA_OPTS}. */
+  /** Sets the node's JVM options, as {@code KAFKA_OPTS} does in a pod. */
   public BareNode configureJvm(String kafkaOpts) {
     environment = Map.of("JDK_JAVA_OPTIONS", kafkaOpts);
     return this;
@@ -73,7 +74,6 @@ public final class BareNode {
     return this;
   }
 
-  /** Returns the node's current server properties. */
   public BareOptions options() {
     return options;
   }
@@ -153,13 +153,13 @@ public final class BareNode {
     return this;
   }
 
-  /** Waits until the log of the current process contains a text. */
+  /** Waits until the log of the current process contains the given text. */
   public BareNode awaitLog(String text) throws IOException, InterruptedException {
     await(text, log -> log.contains(text));
     return this;
   }
 
-  /** Waits until the log of the current process contains either of two texts. */
+  /** Waits until the log of the current process contains either of the given texts. */
   public BareNode awaitLogOf(String one, String other) throws IOException, InterruptedException {
     await(one + " or " + other, log -> log.contains(one) || log.contains(other));
     return this;
@@ -184,7 +184,6 @@ public final class BareNode {
     return new ProcessResult(process.exitValue(), log());
   }
 
-  /** Returns whether the process is running. */
   public boolean isRunning() {
     return process.isAlive();
   }
@@ -251,7 +250,8 @@ public final class BareNode {
   }
 
   /**
-   * Launches a JVM. The first element of {@code words} is the main class; the rest are arguments.
+   * Launches a JVM. The first element of {@code words} is the main class, and the remaining
+   * elements are its arguments.
    */
   private Process launch(
       String heap, Map<String, String> environment, List<String> words, Path output)

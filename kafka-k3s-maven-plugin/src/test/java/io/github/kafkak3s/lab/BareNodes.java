@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Kafka nodes of one release, started from plain properties files to test Kafka's own behaviour
- * without bundles, images or Kubernetes.
+ * A set of Kafka nodes of one release that are started from plain properties files. Tests use them
+ * to observe Kafka's own behaviour without bundles, images or Kubernetes.
  *
  * <p>Node <i>n</i> has its own loopback address, the host name {@code kafka-n} and the matching pod
  * DNS name. {@code kafka-bootstrap} resolves to the first three nodes.
@@ -58,7 +58,9 @@ public final class BareNodes implements AutoCloseable {
     return new BareNodes(release, BareMachine.of(release, names));
   }
 
-  /** Returns a node's host names. The first three nodes also share the bootstrap name. */
+  /**
+   * Returns a node's host names. For the first three nodes, they include {@code kafka-bootstrap}.
+   */
   private static String hostNamesOf(int node) {
     String name = "kafka-" + node;
     return name + " " + name + ".kafka.kafka.svc.cluster.local"

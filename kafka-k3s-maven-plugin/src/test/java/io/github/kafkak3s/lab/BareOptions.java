@@ -19,7 +19,6 @@ public record BareOptions(List<String> lines) {
         lines.stream().map(each -> each.startsWith(key + "=") ? line : each).toList());
   }
 
-  /** Returns a copy without the given property. */
   public BareOptions without(String key) {
     return new BareOptions(
         lines.stream().filter(each -> !each.startsWith(key + "=")).toList());

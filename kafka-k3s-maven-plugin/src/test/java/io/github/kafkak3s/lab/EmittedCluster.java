@@ -61,9 +61,9 @@ import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Runs the Kafka nodes of a kafka.yaml from its generated bundle and the Secrets that the
- * {@code secrets} goal creates. Only addresses, paths and sizes are changed. The kafka.yaml can be
- * replaced while the nodes run.
+ * Runs the Kafka nodes of a kafka.yaml as local processes, using the generated bundle and the
+ * Secrets that the {@code secrets} goal creates. Only addresses, paths and sizes differ from a real
+ * deployment. The kafka.yaml can be replaced while the nodes run.
  */
 public final class EmittedCluster implements AutoCloseable {
   /** The path prefix under which pods mount ConfigMaps and Secrets. */
@@ -76,7 +76,7 @@ public final class EmittedCluster implements AutoCloseable {
 
   private static final int MAX_RUNS = 10;
 
-  /** The provisioner exit codes that are not retried. */
+  /** The exit codes after which the provisioner is not run again. */
   private static final Set<Integer> FINAL = Set.of(0, 2);
 
   private final BareMachine machine;
@@ -125,8 +125,8 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Prepares the Kafka nodes without starting them. Each node can also be reached under the host
-   * name that previously used its disk.
+   * Prepares the Kafka nodes without starting them. Each node is also reachable under its entry in
+   * {@code formerHosts}, which is the host name of the node that used the same disk before.
    */
   public static EmittedCluster of(String release, String kafkaYaml, List<String> formerHosts)
       throws Exception {
@@ -242,7 +242,8 @@ public final class EmittedCluster implements AutoCloseable {
             set -> set.scalarsAt("spec", "template", "spec", "containers", "0", "command").stream())
         .map(YamlScalar::text)
         .filter(word -> word.startsWith("KAFKA_OPTS="))
-        // Drop the readiness agent: here a node is ready once its port is open.
+        // Drop the readiness agent, because in these tests a node counts as ready once its port is
+        // open.
         .map(word -> word.substring("KAFKA_OPTS=".length())
             .replaceAll("-javaagent:\\S+", "")
             .strip())
@@ -286,8 +287,9 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Creates missing Secrets like the {@code secrets} goal and mounts them. If the goal needs
-   * existing Secrets from the cluster, they are fetched with the command that it prints.
+   * Creates any missing Secrets, as the {@code secrets} goal does, and mounts them. If the goal
+   * first needs existing Secrets from the cluster, this method fetches them with the command that
+   * the goal prints.
    */
   private void mountSecrets(Security security) throws Exception {
     Path committed = machine.directory().resolve("ca.crt");
@@ -328,8 +330,8 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /**
-   * Deletes the local Secret files to simulate a fresh clone. A stub {@code kubectl get} still
-   * returns them in the API server's format.
+   * Deletes the local Secret files to simulate a fresh clone of the project. A stub {@code kubectl
+   * get} still returns the Secrets in the API server's format.
    */
   public void simulateFreshClone() throws IOException {
     Files.createDirectory(clusterSecretsDirectory());
@@ -381,7 +383,10 @@ public final class EmittedCluster implements AutoCloseable {
     mountSecrets(cluster.security().orElseThrow());
   }
 
-  /** Gives the Kafka nodes a certificate signed by {@code signer} and a list of trusted CAs. */
+  /**
+   * Installs a certificate for the Kafka nodes that is signed by {@code signer}, and makes the
+   * nodes trust the given CAs.
+   */
   public void installCertificate(Authority signer, Authority... trusted) throws Exception {
     Identity identity = signer.issue(subject(cluster.name()), cluster.hostNames(), List.of());
     write("k3s-tls/tls.crt", identity.chainPem());
@@ -457,12 +462,10 @@ public final class EmittedCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the Kafka nodes by pod name. */
   public Map<String, BareNode> pods() {
     return Collections.unmodifiableMap(nodes);
   }
 
-  /** Returns the Kafka node of a pod. */
   public BareNode node(String pod) {
     return nodes.get(pod);
   }
@@ -477,7 +480,7 @@ public final class EmittedCluster implements AutoCloseable {
    * Performs a rolling update from the last pod to the first. Clients must be able to write while
    * each pod is down and after it restarts.
    *
-   * @return the longest time without an acknowledgement, in ms
+   * @return the longest time, in milliseconds, in which no write was acknowledged
    */
   public long roll(LiveTraffic... traffic) throws Exception {
     List<BareNode> all = new ArrayList<>(nodes.values());
@@ -551,7 +554,7 @@ public final class EmittedCluster implements AutoCloseable {
     String path = Stream.concat(jars.stream(), Stream.of(Classpath.of(ParentWatch.class)))
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
-    // The last class path option takes precedence.
+    // Add a second -cp option, which overrides the first because the JVM uses the last occurrence.
     command.addAll(command.indexOf(ParentWatch.class.getName()), List.of("-cp", path));
     return machine.launch(command, machine.directory(), Map.of(), log);
   }
@@ -571,7 +574,10 @@ public final class EmittedCluster implements AutoCloseable {
     return write("client/" + secret + "/" + file, readSecretValue(secret, file));
   }
 
-  /** Starts an external client that resolves only the names in the given hosts file lines. */
+  /**
+   * Starts an external client that can resolve only the given names, each of which is a line of a
+   * hosts file.
+   */
   public LabClient externalClient(List<String> names) throws IOException {
     Path hosts = Files.write(machine.directory().resolve("hosts-outside"), names);
     Path log = log("outside");

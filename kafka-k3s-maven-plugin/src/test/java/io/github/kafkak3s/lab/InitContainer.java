@@ -26,10 +26,10 @@ public final class InitContainer {
   /**
    * Starts the script.
    *
-   * @param directory a working directory for this run only
+   * @param directory a working directory that only this run uses
    * @param configMap the pod's ConfigMap
-   * @param options the pod's local server properties
-   * @param disks the local directory for {@code /var/lib/kafka}
+   * @param options the pod's server properties, adapted to run locally
+   * @param disks the local directory that replaces {@code /var/lib/kafka}
    */
   InitContainer(
       BareMachine machine,
@@ -80,7 +80,6 @@ public final class InitContainer {
     return Files.readString(log).replaceAll("(?m)^(\\[|SLF4J).*\n", "");
   }
 
-  /** Returns whether the script is still running. */
   public boolean isRunning() {
     return process.isAlive();
   }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * bundles and the example project's bundle.
  */
 public final class LabBundles {
-  /** The Kafka release that the case files specify. */
+  /** The Kafka release that the kafka.yaml files of the test cases specify. */
   public static final String RELEASE = "4.3.1";
 
   /** The names of the standard test cases. */
@@ -67,8 +67,8 @@ public final class LabBundles {
   }
 
   /**
-   * Returns the bundle directories of all cases, the golden bundles, the example project and the
-   * ecosystem tools documentation.
+   * Returns the directories of all bundles: those of the test cases, the golden bundles, the
+   * example project's bundle, and the bundle compiled from the documentation on ecosystem tools.
    */
   public static Stream<Path> everyBundle() throws IOException {
     List<Path> directories = new ArrayList<>();
@@ -86,7 +86,9 @@ public final class LabBundles {
     return directories.stream();
   }
 
-  /** Returns the bundle directory compiled from the ecosystem tools documentation. */
+  /**
+   * Returns the directory of the bundle that is compiled from the documentation on ecosystem tools.
+   */
   public static Path ecosystemToolsBundle() throws IOException {
     return compile(
         CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());

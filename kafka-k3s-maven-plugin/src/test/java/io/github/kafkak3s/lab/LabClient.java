@@ -19,12 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An in-cluster test client. It runs {@link LabClientMain} in a child JVM, because the client needs
- * the release's jars and a hosts file that is fixed at JVM startup.
+ * A test client that simulates an application inside the cluster. It runs {@link LabClientMain} in
+ * a child JVM, because the client needs the jars of the Kafka release under test, and a hosts file
+ * that can only be set at JVM startup.
  *
- * <p>Requests and responses are lines of tab-separated fields. A response ends with a {@code .}
- * line, or starts with {@code !} on failure. A failed request throws an exception with the client's
- * error.
+ * <p>Requests and responses are lines of tab-separated fields. A response ends with a line that
+ * contains only a dot, and an error response starts with {@code !}. A failed request throws an
+ * exception with the client's error.
  */
 public final class LabClient implements AutoCloseable {
   /** An effective config value and its source, such as {@code STATIC_BROKER_CONFIG}. */
@@ -114,7 +115,10 @@ public final class LabClient implements AutoCloseable {
     sendRequest(request);
   }
 
-  /** Loads the client config for subsequent requests, including bootstrap servers, from a file. */
+  /**
+   * Loads the client config, including the bootstrap servers, from a file and uses it for
+   * subsequent requests.
+   */
   public void loadConfig(Path file) throws IOException, InterruptedException {
     sendRequest("as", file.toString());
   }
@@ -177,8 +181,8 @@ public final class LabClient implements AutoCloseable {
   }
 
   /**
-   * Consumes the given number of records from the start of a topic in a group, and commits the
-   * offsets. Returns the number of distinct records.
+   * Consumes the given number of records from the start of a topic as a member of a consumer group,
+   * and commits the offsets. Returns the number of distinct records.
    */
   public int consume(String topic, String group, int records)
       throws IOException, InterruptedException {
@@ -210,7 +214,6 @@ public final class LabClient implements AutoCloseable {
     return requestConfigs("topic-options", name);
   }
 
-  /** Returns the brokers by id. */
   public Map<Integer, Node> nodes() throws IOException, InterruptedException {
     Map<Integer, Node> nodes = new TreeMap<>();
     for (String[] line : sendRequest("nodes")) {

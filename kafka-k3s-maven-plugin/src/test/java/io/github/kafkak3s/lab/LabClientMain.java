@@ -54,8 +54,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The child process behind {@link LabClient}. It is compiled once, runs with each release's jars,
- * and exits when its standard input closes.
+ * The main class of the child process that {@link LabClient} controls. It is compiled once and runs
+ * with the jars of any Kafka release. It exits when its standard input closes.
  */
 public final class LabClientMain {
   private final String bootstrap;
@@ -138,8 +138,8 @@ public final class LabClientMain {
       while (true) {
         QuorumInfo quorum = withRetries(() -> admin.describeMetadataQuorum().quorumInfo());
         Collection<Node> nodes = admin.describeCluster().nodes().get();
-        // The log end offset is -1 for a voter that has never fetched. An active voter may lag by a
-        // few records.
+        // Require only a positive log end offset: the offset is -1 for a voter that has never
+        // fetched, while an active voter may always lag by a few records.
         boolean together = quorum.leaderId() >= 0
             && quorum.voters().size() == voters
             && quorum.voters().stream().allMatch(voter -> voter.logEndOffset() > 0);
@@ -263,8 +263,8 @@ public final class LabClientMain {
   }
 
   /**
-   * Produces a record with a large header. The value is a zero long, so numeric consumers can read
-   * it.
+   * Produces a record with a header of the given size. The record value is the long 0, so that
+   * consumers that expect numeric values can still read it.
    */
   private void produceLarge(String topic, int bytes) throws Exception {
     try (KafkaProducer<String, String> producer = createProducer(Map.of())) {

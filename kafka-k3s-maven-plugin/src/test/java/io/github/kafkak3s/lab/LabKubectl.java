@@ -52,7 +52,8 @@ public final class LabKubectl {
   private int calls;
 
   /**
-   * Writes the stub {@code kubectl} and wrapper scripts for the tools of the environment's release.
+   * Writes the stub {@code kubectl}, and wrapper scripts for the command-line tools of the
+   * machine's Kafka release.
    */
   public LabKubectl(BareMachine machine) throws IOException {
     this.machine = machine;
@@ -74,12 +75,17 @@ public final class LabKubectl {
     }
   }
 
-  /** Skips the test if the release's tools are not published as a Maven artifact. */
+  /**
+   * Skips the test if the command-line tools of the Kafka release are not published as a Maven
+   * artifact.
+   */
   public static void assumeTools(String release) throws IOException {
     assumeTrue(hasTools(release), release);
   }
 
-  /** Returns whether the release's tools are published as a Maven artifact. */
+  /**
+   * Returns whether the command-line tools of the Kafka release are published as a Maven artifact.
+   */
   static boolean hasTools(String release) throws IOException {
     return Classpath.of("kafka-" + release).jars().stream()
         .anyMatch(jar -> jar.endsWith("kafka-tools-" + release + ".jar"));

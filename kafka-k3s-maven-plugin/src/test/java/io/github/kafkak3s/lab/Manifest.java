@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * One YAML document from a bundle.
  *
  * @param path the file that contains the document
- * @param text the source text
- * @param root the parsed content
+ * @param text the document's source text
+ * @param root the parsed document
  */
 public record Manifest(Path path, String text, YamlNode root) {
   /** Reads all documents in a bundle directory except the kustomization, sorted by file name. */
@@ -34,7 +34,8 @@ public record Manifest(Path path, String text, YamlNode root) {
 
   private static Stream<Manifest> read(Path path) {
     try {
-      // Generated files hold one document each, but an extra manifest may hold several.
+      // Split the file into documents. A generated file holds only one, but a manifest that the
+      // user adds may hold several.
       return Pattern.compile("^---\\R", Pattern.MULTILINE)
           .splitAsStream(Files.readString(path))
           .map(text -> new Manifest(path, text, parseDocument(path, text)));
@@ -49,7 +50,6 @@ public record Manifest(Path path, String text, YamlNode root) {
         .orElseThrow(() -> new IllegalArgumentException(findings.sorted().toString()));
   }
 
-  /** Returns whether this object has the given kind. */
   public boolean hasKind(String kind) {
     return root.textAt("kind").equals(kind);
   }

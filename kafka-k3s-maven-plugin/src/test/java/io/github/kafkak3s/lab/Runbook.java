@@ -32,7 +32,11 @@ public record Runbook(String page, List<String> blocks) {
     return new Runbook(page, List.copyOf(blocks));
   }
 
-  /** Returns the only block that contains a text, with {@code from, to} replacements applied. */
+  /**
+   * Returns the only code block that contains the given text, after applying the edits.
+   *
+   * @param edits alternating search strings and their replacements
+   */
   public String findBlock(String text, String... edits) {
     List<String> found = blocks.stream().filter(each -> each.contains(text)).toList();
     if (found.size() != 1) {

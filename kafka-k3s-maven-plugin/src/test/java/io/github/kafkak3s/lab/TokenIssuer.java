@@ -71,7 +71,8 @@ public final class TokenIssuer implements AutoCloseable {
   }
 
   /**
-   * Returns a token that expires after the given seconds. A negative value gives an expired token.
+   * Returns a token that expires after the given number of seconds. A negative number gives an
+   * expired token.
    */
   public String token(String user, String audience, int seconds) {
     long now = System.currentTimeMillis() / 1000;

@@ -22,7 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** A local cluster from a generated bundle with throttled replication, for rolling update tests. */
+/**
+ * A local cluster for rolling update tests. It runs from a generated bundle, and its replication
+ * can be throttled.
+ */
 public final class UpdatedCluster implements AutoCloseable {
   private static final String RATE = "leader.replication.throttled.rate";
   private static final int LARGE = 500_000;
@@ -90,7 +93,10 @@ public final class UpdatedCluster implements AutoCloseable {
     }
   }
 
-  /** Throttles replication to out-of-sync replicas of the given topics, in bytes per second. */
+  /**
+   * Throttles the replication of the given topics to {@code rate} bytes per second. The throttle
+   * applies only to out-of-sync replicas.
+   */
   public void throttle(int rate, String... topics) throws Exception {
     for (String topic : topics) {
       client.alterTopic(topic, "leader.replication.throttled.replicas", "*");
@@ -152,8 +158,8 @@ public final class UpdatedCluster implements AutoCloseable {
   }
 
   /**
-   * Restarts pods from last to first like a StatefulSet, waiting for readiness and
-   * {@code minReadyMillis} after each pod.
+   * Restarts pods from last to first, as a StatefulSet does. After each restart, waits until the
+   * pod is ready and {@code minReadyMillis} have passed.
    */
   public static void update(List<LocalPod> pods, long minReadyMillis, WhileDown whileDown)
       throws Exception {

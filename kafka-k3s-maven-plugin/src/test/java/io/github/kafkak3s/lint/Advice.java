@@ -12,13 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Applies a finding's help text to the manifest source, if the help describes a single edit.
- * Supports only the test cases' layout, in which a variable takes one or two lines.
+ * Edits the manifest source as a finding's help text advises, if the help describes a single edit.
+ * Supports only the YAML layout of the test cases, in which an environment variable spans one or
+ * two lines.
  */
 final class Advice {
   /**
-   * Edits a file's lines around the finding's 0-based line. Returns false if the edit does not
-   * apply.
+   * Edits the lines of a file near the finding, whose line is given as a 0-based index. Returns
+   * false if the edit does not apply.
    */
   private interface Edit {
     boolean edit(List<String> lines, int at, MatchResult help);
@@ -64,8 +65,8 @@ final class Advice {
   }
 
   /**
-   * Sets properties in the style of the finding's line, either as properties file entries or as
-   * variables.
+   * Sets Kafka properties in the same style as the finding's line, either as entries of a
+   * properties file or as environment variables.
    */
   private static boolean set(List<String> lines, int at, MatchResult help) {
     String near = lines.get(at);

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests help texts by applying them to each rule's cases, as far as {@link Advice} and
- * {@link FieldAdvice} can. Afterwards the finding must be gone, with no new error or warning and no
- * new security exposure.
+ * Tests help texts by following their advice in each rule's test cases, if {@link Advice} or {@link
+ * FieldAdvice} supports the edit. Afterwards the finding must be gone, with no new error or warning
+ * and no new security exposure.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
@@ -31,14 +31,14 @@ class AdviceTest {
   private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
 
   /**
-   * The id of the rule for removed API versions. Objects with this finding cannot be checked
-   * further, so fixing the finding may reveal other findings.
+   * The ID of the rule that reports removed API versions. Objects with this finding cannot be
+   * checked further, so fixing the finding may reveal other findings.
    */
   private static final String REMOVED_API_RULE = "KK1010";
 
   /**
-   * The id of a rule that may newly report a finding after a fix adds min.insync.replicas, because
-   * a running cluster reads that property only once.
+   * The ID of the rule that warns that a running cluster reads {@code min.insync.replicas} only
+   * once. It may report a new finding after a fix adds that property.
    */
   private static final String FROZEN_MIN_ISR_RULE = "KK3507";
 
@@ -96,8 +96,8 @@ class AdviceTest {
       return;
     }
     for (Finding finding : ruleCase.findings()) {
-      // Skip findings that have a cause: the console lists the cause first, so users fix that
-      // first.
+      // Skip findings that are caused by another finding, because the console lists the cause first
+      // and users fix the cause instead.
       if (finding.rule().id().equals(id) && finding.cause().isEmpty()) {
         applyHelp(ruleCase.texts(), finding)
             .ifPresent(edited -> all.put(

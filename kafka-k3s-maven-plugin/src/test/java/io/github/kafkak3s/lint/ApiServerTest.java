@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Compares lint with recorded results from a Kubernetes 1.34.3 API server. The server accepted the
- * base manifests and rejected them after each listed edit, which removes a field or changes its
- * value.
+ * Compares the lint findings with results recorded from a Kubernetes 1.34.3 API server. The server
+ * accepted the base manifests, and rejected them after each of the listed edits. An edit removes a
+ * field or changes its value.
  */
 class ApiServerTest {
   private static final String MANIFESTS =

@@ -25,10 +25,11 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that findings describe the objects that are applied, not the files as written.
+ * Tests that findings describe the objects as they are applied to the cluster, not as they are
+ * written in the files.
  *
- * <p>{@code lint/applied.txt} starts with files that all cases share. Each case begins with
- * {@code == <rules>: <name>} and has {@code @ <file>} before each file. Markers, as in a
+ * <p>{@code lint/applied.txt} starts with the files that all cases share. Each case begins with the
+ * line {@code == <rules>: <name>}, and each file with the line {@code @ <file>}. Markers, as in a
  * {@link RuleCase}, list all expected errors and warnings of those rules.
  */
 class AppliedObjectsTest {

@@ -65,7 +65,10 @@ class BuiltValuesTest {
           spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
       """;
 
-  /** A baseline from an older version, in which findings pointed at the value in the base. */
+  /**
+   * A baseline written by an older version of the plugin, whose findings pointed at the value in
+   * the Kustomize base.
+   */
   private static final String BASELINE = """
       46fbfca8a50a5e84de53032ae6273603 ./ KK2105 apps StatefulSet kafka /spec/replicas
       dd7a4ee564adfac0ad3185cd6c57a47b ./ KK7005 apps StatefulSet kafka

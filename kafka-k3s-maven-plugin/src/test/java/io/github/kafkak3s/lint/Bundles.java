@@ -33,7 +33,6 @@ public final class Bundles {
     return new LintInput(ManifestModel.of(set, intent, CATALOGUES), faults.sorted());
   }
 
-  /** Returns the lint rules with the given ids. */
   static List<ListedRule> rules(String... ids) {
     return ListedRule.all().stream()
         .filter(rule -> List.of(ids).contains(rule.rule().id()))

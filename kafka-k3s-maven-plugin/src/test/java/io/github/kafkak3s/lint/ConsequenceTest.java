@@ -108,8 +108,8 @@ class ConsequenceTest {
   }
 
   /**
-   * An unpinned image may move to a KRaft-only release. The missing KRaft settings must not be
-   * reported separately.
+   * An unpinned image may resolve to a KRaft-only release. In that case, the missing KRaft settings
+   * must not be reported as separate problems.
    */
   @Test
   void reportsZooKeeperModeWithoutFollowUpErrors() throws IOException {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A mutable tree of the manifest object that contains a finding, together with the finding's path
+ * A mutable copy of the Kubernetes object that contains a finding, together with the finding's path
  * in that object.
  */
 final class EditedObject {
@@ -30,8 +30,8 @@ final class EditedObject {
   private record Step(Map<String, Object> map, Optional<ApiFields.Type> type) {}
 
   /**
-   * Parses a file and selects the object at a source location. The end of the location's pointer
-   * may refer to a value that does not exist yet.
+   * Parses a file and selects the object at a source location. The last token of the location's
+   * JSON pointer may refer to a value that does not exist yet.
    */
   @SuppressWarnings("unchecked")
   EditedObject(String text, Place place) {
@@ -145,8 +145,9 @@ final class EditedObject {
   }
 
   /**
-   * Returns the map that has a field, or may have it according to the Kubernetes schema. Searches
-   * the ancestors of the finding's location first, nearest first, and then their descendants.
+   * Returns the map that contains a field, or that may contain the field according to the
+   * Kubernetes schema. Searches the ancestors of the finding's location from the inside out, and
+   * then their descendants.
    */
   Optional<Map<String, Object>> mapWithField(String field) {
     List<Step> above = ancestors();

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Applies a help text that names a Kubernetes field, variable or object. If the help offers
- * alternatives, applies the first.
+ * Edits a manifest as a help text advises, if the help names a Kubernetes field, variable or
+ * object. If the help offers alternatives, the first alternative is applied.
  */
 final class FieldAdvice {
   private static final String END =

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the wording of rules that have several consequences or help texts, and of the summary line
- * on fault tolerance.
+ * Tests the wording of findings for rules that choose between several consequences or help texts.
+ * Also tests the summary line on fault tolerance.
  */
 class FindingWordingTest {
   @ParameterizedTest

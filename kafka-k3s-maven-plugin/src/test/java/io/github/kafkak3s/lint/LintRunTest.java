@@ -324,7 +324,7 @@ class LintRunTest {
         2,
         lint(BROKER, ignoredInfos, Baseline.none()).total(),
         "errors are never ignored as infos");
-    // An existing suppression of an ignored info is not reported as unused.
+    // A suppression that matches an ignored info finding must not be reported as unused.
     String suppressed = tagged.replace(":4.3.1", ":4.3.1 # kafka-k3s:ignore KK9001 a test bed");
     assertEquals(List.of(grace), formatFindings(lint(suppressed, ignoredInfos, Baseline.none())));
     LintRun before = newLintRun(Baseline.none(), true);

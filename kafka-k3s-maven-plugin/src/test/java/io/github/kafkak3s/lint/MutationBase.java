@@ -14,9 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A base bundle for mutations. It comes from one of three sources: the {@link GoodBundles}, with
- * {@code intent.properties} as in a {@link RuleCase}; a short file {@code lint/bases/<name>.yaml}
- * for single-rule cases, which is loaded as {@code kafka.yaml}; or a golden bundle.
+ * A base bundle for mutations. It comes from one of three sources:
+ *
+ * <ul>
+ *   <li>the {@link GoodBundles}, with {@code intent.properties} as in a {@link RuleCase}
+ *   <li>a short file {@code lint/bases/<name>.yaml} for single-rule cases, which is loaded as {@code
+ *       kafka.yaml}
+ *   <li>a golden bundle
+ * </ul>
  *
  * @param texts the manifests by file name
  * @param intent the lint context, such as the target nodes

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests that good bundles have no errors and only the warnings listed here, and that each
- * {@link Mutation} adds exactly its marked findings.
+ * Tests that the valid base bundles have no errors and only the warnings listed here. Also tests
+ * that each {@link Mutation} adds exactly the findings that its markers specify.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK2101}.
  */
@@ -113,7 +113,8 @@ class MutationsTest {
   }
 
   /**
-   * Every error or warning rule needs at least two cases, including one mutation of a good bundle.
+   * Every rule that reports errors or warnings needs at least two test cases, including one
+   * mutation of a valid bundle.
    */
   @Test
   void everyErrorAndWarningIsExpectedInSeveralCases() throws IOException {

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that the consequence of KK7005 matches the roles and the placement of the unprotected pods.
+ * Tests that the consequence text of KK7005 matches the roles and the placement of the pods that
+ * have no PodDisruptionBudget.
  */
 class NoDisruptionBudgetTest {
   private static final Map<String, String> EVICTED = Map.of(

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests the console output for hand-written, single-node test clusters: the marked error comes
- * first, with few other findings. {@code lint/one-node.txt} uses the {@link Mutation} format.
+ * Tests the console output for hand-written, single-node test clusters. The expected error must
+ * come first, with few other findings. The cases are in {@code lint/one-node.txt}, in the {@link
+ * Mutation} format.
  */
 class OneNodeTest {
   private static final int MAX_SHOWN = 3;

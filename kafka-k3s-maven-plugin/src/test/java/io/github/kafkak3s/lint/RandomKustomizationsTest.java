@@ -56,7 +56,9 @@ class RandomKustomizationsTest {
       roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
       """;
 
-  /** Extra lines for the overlay, both valid entries and typical mistakes. */
+  /**
+   * Extra lines for the overlay's kustomization, including both valid entries and typical mistakes.
+   */
   private static final List<String> OVERLAY_LINES = List.of(
       "patches: [{path: more.yaml}]",
       "patchesStrategicMerge: [more.yaml]",

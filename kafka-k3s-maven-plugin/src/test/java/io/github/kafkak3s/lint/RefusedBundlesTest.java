@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that findings that are only warnings in hand-written manifests remain errors in generated
- * bundles. {@code lint/refused.txt} lists cases that {@code generate} must keep rejecting; new
- * cases do not have to be added.
+ * Tests that certain findings are errors in generated bundles, even though they are only warnings
+ * in hand-written manifests. {@code lint/refused.txt} lists the cases that {@code generate} must
+ * keep rejecting. New cases do not have to be added to that list.
  */
 class RefusedBundlesTest {
   @Test

@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps docs/rules/reproduced.md in sync with the tests. That page lists the rules that are
- * reproduced on real brokers, the affected releases, and why the other rules are not reproduced.
+ * Keeps docs/rules/reproduced.md in sync with the tests. That page lists the rules whose
+ * consequences are reproduced on real brokers, and the affected releases. It also explains why the
+ * other rules have no such test.
  */
 class ReproducedRulesTest {
   private static final List<Class<?>> CASES = List.of(
@@ -43,7 +44,7 @@ class ReproducedRulesTest {
   private static final String KUBERNETES = "the behaviour comes from Kubernetes, not Kafka";
   private static final String ADVICE = "advice only; nothing fails";
 
-  /** The reason that a rule category has no test, keyed by the first two digits of the rule ID. */
+  /** The reason why a rule category has no test, keyed by the first two digits of the rule ID. */
   private static final Map<String, String> AREAS = Map.of(
       "00", "checks kafka.yaml only",
       "10", KUBERNETES,
@@ -55,7 +56,7 @@ class ReproducedRulesTest {
       "80", "a security exposure, or behaviour of Kubernetes",
       "90", "the behaviour comes from Kubernetes or a GitOps controller");
 
-  /** The reason that an individual rule has no test, overriding the reason for its category. */
+  /** The reason why an individual rule has no test, which overrides the reason for its category. */
   private static final Map<String, String> RULES = Map.of(
       "KK2104", "depends on the pod's DNS search domains",
       "KK2105", ADVICE,

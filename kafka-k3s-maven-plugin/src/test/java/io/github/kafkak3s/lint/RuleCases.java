@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Loads the test cases of each rule. Most are written as a {@link Mutation} of another bundle, in
- * {@code lint/cases/<ID>.txt}. A case with its own files is a directory
+ * Loads the test cases of each rule. Most cases are written as a {@link Mutation} of another
+ * bundle, in {@code lint/cases/<ID>.txt}. A case that has its own files is stored in a directory
  * {@code lint/cases/<ID>/<name>}.
  *
- * <p>Cases named {@code bad-…} and {@code good-…} test only that rule. Any other case introduces a
- * mistake into a good bundle and lists every resulting finding.
+ * <p>Cases named {@code bad-…} and {@code good-…} test a single rule. Any other case introduces a
+ * mistake into a valid bundle and lists every resulting finding.
  */
 public final class RuleCases {
   private static final String GROUP = "lint/cases";
@@ -62,7 +62,7 @@ public final class RuleCases {
     return cases;
   }
 
-  /** Returns the mutations of good bundles, for all rules. */
+  /** Returns the mutations of valid bundles, for all rules. */
   static List<Mutation> mutations() throws IOException {
     List<Mutation> mutations = new ArrayList<>();
     for (String id : ids()) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs the {@link RuleCases} of each rule. In a {@code bad-…} case the rule must report exactly the
- * {@link RuleCase} markers, and in a {@code good-…} case it must report nothing. Other rules are
- * ignored unless a marker names them.
+ * findings that the {@link RuleCase} markers specify, and in a {@code good-…} case it must report
+ * nothing. Other rules are ignored unless a marker names them.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK3101}.
  */

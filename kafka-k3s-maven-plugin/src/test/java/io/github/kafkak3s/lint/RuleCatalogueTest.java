@@ -182,7 +182,8 @@ class RuleCatalogueTest {
       rule.precedes().forEach(each -> ids.add(each.ruleId()));
       superseded.put(rule.rule().id(), ids);
     }
-    // Repeatedly drop rules that precede no remaining rule. Anything left over indicates a cycle.
+    // Repeatedly drop the rules that supersede none of the remaining rules. Any rule that is left
+    // over indicates a cycle.
     while (superseded.values().removeIf(ids -> Collections.disjoint(ids, superseded.keySet()))) {}
     assertEquals(Map.of(), superseded);
   }

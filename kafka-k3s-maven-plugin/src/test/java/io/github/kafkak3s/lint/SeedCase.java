@@ -5,11 +5,11 @@ import io.github.kafkak3s.manifests.LintContext;
 import java.io.IOException;
 import java.util.TreeSet;
 
-/** The seed manifests that the project started from: a hand-written bundle with many mistakes. */
+/** The hand-written sample manifests that this project started from. They contain many mistakes. */
 final class SeedCase {
   private SeedCase() {}
 
-  /** Reads the seed manifests, with a target cluster of one K3s server and two agents. */
+  /** Reads the sample manifests, with a target cluster of one K3s server and two agents. */
   static RuleCase read() throws IOException {
     return new RuleCase(
         CaseFiles.readFiles(CaseFiles.groupDirectory("lint/seed/manifests")),

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests variants of the seed manifests. Equivalent manifests must have the same findings regardless
- * of formatting. Fixing one defect must remove its finding and that finding's effects, and add no
- * unexpected finding.
+ * Tests variants of the hand-written sample manifests of {@code SeedCase}. Equivalent manifests
+ * must have the same findings regardless of formatting. Fixing one defect must remove its finding
+ * and that finding's effects, and add no unexpected finding.
  */
 class SeedVariantsTest {
   private static final String STATEFUL_SET = "kafka-statefulset.yaml";
@@ -166,8 +166,8 @@ class SeedVariantsTest {
   }
 
   /**
-   * Renames all objects. The caller chooses the Service name, because it determines which variables
-   * the image reads.
+   * Renames all objects. The caller chooses the Service name, because that name determines whether
+   * the image reads the environment variables that Kubernetes injects for the Service.
    */
   private static String renameObjects(String text, String service) {
     return text.replaceAll("kafka-(\\d)\\.kafka:", "events-$1." + service + ":")
@@ -211,8 +211,8 @@ class SeedVariantsTest {
   @Test
   void sameRulesReportWhenObjectsAreRenamed() throws IOException {
     List<String> expected = new ArrayList<>(withoutObjectNames(lintFindings(seed())));
-    // After the rename, KK5004 drops to info: Confluent's image fails only on KAFKA_PORT, which
-    // Kubernetes injects only for a Service named exactly kafka.
+    // After the rename, KK5004 is only an info finding. Confluent's image fails only if KAFKA_PORT
+    // is set, and Kubernetes injects that variable only for a Service named "kafka".
     expected.replaceAll(finding -> finding.replace("KK5004 warning", "KK5004 info"));
     assertEquals(
         "", difference(expected, withoutObjectNames(lintFindings(renameObjects("kafka-peers")))));
@@ -227,11 +227,12 @@ class SeedVariantsTest {
   }
 
   /**
-   * A fix for one defect in the seed manifests.
+   * A fix for one defect in the sample manifests.
    *
-   * @param edits triples of file name, old text and new text; the old text is empty for a new file
+   * @param edits triples of file name, old text and new text. To create a file, leave the old text
+   *     empty
    * @param gone the rules whose findings disappear
-   * @param added the new findings, each as rule and severity
+   * @param added the new findings, each given as a rule ID and a severity
    */
   private record DefectFix(String name, List<String> edits, List<String> gone, List<String> added) {
     DefectFix(String name, String file, String from, String to, String... gone) {
@@ -362,11 +363,13 @@ class SeedVariantsTest {
               "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093"),
           List.of("KK2101", "KK2102", "KK3006"),
           List.of()),
-      // With a cluster id, the image formats empty disks automatically, even on controllers.
+      // This fix adds KK2116, because with a cluster ID the image formats empty disks
+      // automatically, even on controllers.
       fixAddingVariable(
           "CLUSTER_ID", "vW8xJk2nRdGm5TqY7uLc0A", "KK2116 warning", "KK3004", "KK4002"),
       fixAddingVariable("KAFKA_PROCESS_ROLES", "broker,controller", "", "KK3002", "KK4001"),
-      // An empty host means the pod's own name, which the headless Service publishes.
+      // An empty host is valid here: Kafka then advertises the pod's own name, which the headless
+      // Service publishes.
       fixAddingVariable("KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://:9092", "", "KK4003", "KK5002"),
       fixAddingVariable("KAFKA_HEAP_OPTS", "-Xms1g -Xmx1g", "", "KK7010"),
       new DefectFix(

@@ -8,7 +8,6 @@ package io.github.kafkak3s.lint.fix;
  * @param replacement the new text
  */
 record Edit(int start, int end, String replacement) {
-  /** Applies this edit to a text. */
   String apply(String text) {
     return text.substring(0, start) + replacement + text.substring(end);
   }

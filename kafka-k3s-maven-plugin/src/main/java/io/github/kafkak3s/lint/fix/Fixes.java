@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Automatically fixes findings in kafka.yaml that have exactly one correct edit: setting a value or
- * removing an ineffective entry. An edit is kept only if it removes a finding without adding
- * another.
+ * Automatically fixes findings in kafka.yaml if there is exactly one correct edit. An edit either
+ * sets a value or removes an entry that has no effect. It is kept only if it removes a finding
+ * without adding another.
  */
 public final class Fixes {
   /**
-   * The maximum number of edit attempts. This stops edits that undo each other from looping
-   * forever.
+   * The maximum number of edit attempts, which prevents an endless loop if two edits undo each
+   * other.
    */
   private static final int MAX_EDITS = 200;
 
@@ -42,8 +42,8 @@ public final class Fixes {
   /**
    * Creates a fixer for one file.
    *
-   * @param file the file name as it appears in findings; findings in other files are ignored
-   * @param judge lints a candidate text
+   * @param file the file name as it appears in findings. Findings in other files are ignored
+   * @param judge a function that lints an edited version of the file
    */
   public Fixes(String file, Function<String, LintOutcome> judge) {
     this.file = file;

@@ -38,7 +38,10 @@ public record LintOutcome(boolean isCompiled, List<Finding> findings, Set<Place>
         .allMatch(each -> each.getValue() <= bounds.getOrDefault(each.getKey(), 0));
   }
 
-  /** Counts findings by rule and message, because edits change line numbers. */
+  /**
+   * Counts the findings by rule and message. Locations are ignored, because edits change line
+   * numbers.
+   */
   private Map<String, Integer> counts() {
     Map<String, Integer> counts = new HashMap<>();
     findings.forEach(

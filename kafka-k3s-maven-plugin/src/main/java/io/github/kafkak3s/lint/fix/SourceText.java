@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The text of kafka.yaml with its parsed tree, for computing edits. */
+/** The text of kafka.yaml together with its parsed YAML tree, from which edits are computed. */
 final class SourceText {
   private final String text;
   private final YamlNode root;
@@ -36,7 +36,6 @@ final class SourceText {
         : Optional.empty();
   }
 
-  /** Returns the scalar at a JSON pointer. */
   Optional<YamlScalar> scalarAt(String pointer) {
     return root.at(JsonPointer.tokens(pointer).toArray(String[]::new)) instanceof YamlScalar scalar
         ? Optional.of(scalar)
@@ -68,7 +67,7 @@ final class SourceText {
 
   /**
    * Returns an edit that removes a single-line map entry and any parent maps that would become
-   * empty. Returns empty if the entry shares its line or spans several lines.
+   * empty. Returns empty if the entry shares its line with other content or spans several lines.
    */
   Optional<Edit> removeEntryEdit(String pointer) {
     List<YamlMap.Entry> path = entriesAlong(pointer);
@@ -95,8 +94,8 @@ final class SourceText {
   }
 
   /**
-   * Returns the map entries along a pointer, or an empty list if the path crosses a list or does
-   * not exist.
+   * Returns the map entries on the path of a JSON pointer. Returns an empty list if the path leads
+   * through a YAML list or does not exist.
    */
   private List<YamlMap.Entry> entriesAlong(String pointer) {
     List<YamlMap.Entry> path = new ArrayList<>();

@@ -34,7 +34,8 @@ final class AntiAffinity {
   static boolean hasAntiAffinityAgainst(Workload workload, Workload other, String topologyKey) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", "podAntiAffinity", REQUIRED)) {
       boolean isOfKey = term.textAt("topologyKey").equals(topologyKey);
-      // Terms with other namespaces or run-time label keys are not supported.
+      // Skip terms that select pods in other namespaces or use matchLabelKeys or mismatchLabelKeys,
+      // because this analysis does not support them.
       boolean isPlain = term.at("labelSelector") != null
           && term.at("namespaceSelector") == null
           && term.itemsAt("namespaces").isEmpty()

@@ -1,7 +1,8 @@
 package io.github.kafkak3s.lint.proof;
 
 /**
- * The part of a cluster that a failure breaks: the controller quorum, or a class of topics.
+ * The part of a cluster that a failure breaks: either the controller quorum, or the topics that
+ * share certain replication settings.
  *
  * @param what a description, such as {@code the quorum} or {@code __consumer_offsets}
  * @param replicas the replication factor of the topics, or 0 for the quorum

@@ -20,11 +20,11 @@ final class Drain {
   }
 
   /**
-   * Returns the worst set of the given pods that one drain can evict at once, or null if the
-   * cluster cannot be scheduled.
+   * Returns the most harmful subset of the given pods that one drain can evict at once, as pod
+   * counts per group. Returns null if the cluster cannot be scheduled.
    *
    * @param pods the number of candidate pods in each group
-   * @param weight the non-negative severity of losing a set of pods
+   * @param weight a function that rates the harm of losing a set of pods, as a non-negative number
    */
   int[] most(int[] pods, ToIntFunction<int[]> weight) {
     searchEvictions(pods, new int[pods.length], 0, weight);

@@ -11,7 +11,8 @@ public enum Failure {
   /** Simultaneous failures of zones, with all their nodes. */
   ZONE,
   /**
-   * Pod failures during a rolling update in which every workload restarts as many pods as it may.
+   * Pod failures that occur during a rolling update, while every workload restarts as many pods as
+   * its update strategy allows.
    */
   ROLL,
   /** Pod failures during a node drain that evicts as many pods as the disruption budgets allow. */

@@ -9,15 +9,15 @@ import java.util.OptionalInt;
 /**
  * The properties of a Kafka cluster that determine which failures it survives.
  *
- * @param kinds the groups of interchangeable pods; at most 64
+ * @param kinds the groups of interchangeable pods, at most 64
  * @param topology the Kubernetes nodes and zones that the pods may run on
  * @param rolling the number of pods that a rolling update restarts at once, per workload
  * @param evictable the number of simultaneous evictions that each disruption budget allows
- * @param topics the topic classes, or empty if unknown
- * @param voters the size of the controller quorum, or empty if unknown
- * @param isErased whether voters reformat empty disks, so that losing a majority of their disks
- *     erases the cluster; empty if unknown. In a test, two empty voters of three elected a leader
- *     and the third truncated its log
+ * @param topics the topics, grouped by replication settings, or empty if they are unknown
+ * @param voters the size of the controller quorum, or empty if it is unknown
+ * @param isErased whether voters automatically format empty disks, or empty if this is unknown. If
+ *     they do, losing a majority of their disks erases the cluster: in a test with three voters,
+ *     the two with empty disks elected a leader, and the third truncated its log
  * @param areRacksKnown whether the racks of the brokers are known
  */
 record FailureModel(
@@ -66,7 +66,8 @@ record FailureModel(
         }
       }
       case READS -> {
-        // Only leader elections need the quorum, so reads break only if a broker fails as well.
+        // Reads need the quorum only to elect new partition leaders, so losing the quorum breaks
+        // reads only if a broker fails as well.
         visitQuorumLosses(sets, (pods, cause) -> visitWithFailedBroker(pods, cause, visitor));
         for (Topics each : topics.orElseThrow()) {
           visitReplicaLosses(sets, each, each.replicas(), visitor);
@@ -77,7 +78,8 @@ record FailureModel(
           visitQuorumLosses(sets, visitor);
         }
         for (Topics each : topics.orElseThrow()) {
-          // A topic that cannot be created has no data to lose.
+          // Skip a topic with more replicas than brokers. It cannot be created, so it has no data
+          // to lose.
           if (each.replicas() <= brokers()) {
             visitReplicaLosses(sets, each, each.replicas(), visitor);
           }
@@ -117,7 +119,7 @@ record FailureModel(
   /**
    * Visits the sets of {@code lost} brokers that may all hold a replica of the same partition.
    *
-   * @param lost the number of lost replicas that breaks the promise
+   * @param lost the number of replicas that must be lost to break the guarantee
    */
   private void visitReplicaLosses(SmallestSets sets, Topics each, int lost, Visitor visitor) {
     int[] inRack = new int[countRacks()];
@@ -156,7 +158,6 @@ record FailureModel(
     return sizes;
   }
 
-  /** Returns the number of brokers. */
   int brokers() {
     int brokers = 0;
     for (PodGroup kind : kinds) {

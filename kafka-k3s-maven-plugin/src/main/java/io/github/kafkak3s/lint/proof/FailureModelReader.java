@@ -77,8 +77,9 @@ final class FailureModelReader {
   }
 
   /**
-   * Returns the facts that the manifests do not reveal and that leave the fault tolerance
-   * undetermined, even though all Kafka nodes are known.
+   * Returns the facts that are needed to compute the fault tolerance but cannot be read from the
+   * manifests, such as which controllers are voters. Applies only to clusters whose Kafka nodes are
+   * all known.
    */
   List<Unresolved> unknowns() {
     List<Unresolved> unknowns = new ArrayList<>();

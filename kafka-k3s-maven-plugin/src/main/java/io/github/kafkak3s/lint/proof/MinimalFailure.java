@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /**
  * A smallest set of failures that breaks a guarantee, such as availability for writes.
  *
- * @param size the number of failures; 0 if the guarantee is always broken, or is broken by the
- *     rolling update or drain alone
+ * @param size the number of failures. It is 0 if the guarantee is always broken, or if the rolling
+ *     update or drain alone breaks it
  * @param planned the pods that a rolling update or drain takes down
  * @param failed the pods lost in each failure
  */

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the worst-case pod placement: the fewest Kubernetes nodes or zones that the scheduling
- * rules allow for a set of pods, while the cluster's other pods still fit. The search is exhaustive
- * up to a step limit.
+ * Finds the worst-case placement of a set of pods. This placement uses the fewest Kubernetes nodes
+ * or zones that the scheduling rules allow, while the cluster's other pods can still be scheduled.
+ * The search is exhaustive unless it reaches a step limit.
  */
 final class Packing {
   private static final int MAX_STEPS = 50_000;
@@ -24,8 +24,8 @@ final class Packing {
   /**
    * Creates a search over a topology.
    *
-   * @param topology the nodes and zones that pods may run on
-   * @param all the number of pods in each group of the cluster
+   * @param topology the Kubernetes nodes and zones that pods may run on
+   * @param all the total number of pods in each pod group of the cluster
    */
   Packing(Topology topology, int[] all) {
     this.topology = topology;
@@ -112,7 +112,10 @@ final class Packing {
     return zones;
   }
 
-  /** A backtracking search that places each pod on a node already in use or on a new node. */
+  /**
+   * A backtracking search that tries to place each pod on every node that is already in use, and on
+   * a new node.
+   */
   private final class Search {
     private final int[] order;
     private final int chosen;
@@ -130,13 +133,14 @@ final class Packing {
     /**
      * Creates a search.
      *
-     * @param pods the pods whose nodes are counted
+     * @param pods the pods to pack onto as few nodes as possible, as counts per group
      * @param allowed a bit set of the node groups that these pods may use
      * @param most the maximum number of nodes for these pods
      * @param isAnyEnough whether to stop at the first solution
      */
     Search(int[] pods, long allowed, int most, boolean isAnyEnough) {
-      // If the nodes are unknown, assume that the remaining pods always fit.
+      // If the Kubernetes nodes are unknown, leave out the cluster's other pods and assume that
+      // they always fit.
       int[] rest = new int[all.length];
       for (int kind = 0; kind < all.length && topology.isKnown(); kind++) {
         rest[kind] = all[kind] - pods[kind];
@@ -161,7 +165,8 @@ final class Packing {
      * Places the remaining pods.
      *
      * @param next the index of the next pod
-     * @param first the first used node to try; this skips permutations of interchangeable pods
+     * @param first the index of the first node in use to try. Skipping earlier nodes avoids
+     *     permutations of interchangeable pods
      * @return whether the search is finished
      */
     boolean placeRemainingPods(int next, int first) {
@@ -170,7 +175,8 @@ final class Packing {
         return steps < 0;
       }
       if (next == chosen) {
-        // The rest of the search only checks that the other pods can be scheduled.
+        // All pods of the requested set are now placed. The rest of the search only checks that the
+        // cluster's other pods can be scheduled too.
         List<int[]> found = new ArrayList<>(held.size());
         for (int[] each : held) {
           found.add(each.clone());

@@ -8,11 +8,11 @@ import java.util.List;
  * @param pods the pod names; never empty
  * @param isBroker whether the pods are brokers
  * @param isVoter whether the pods are quorum voters
- * @param rack the index of the pods' rack; brokers without a rack share one index
+ * @param rack the index of the pods' rack. All brokers without a rack share one index
  * @param workload the index of the pods' workload
  * @param isVolatile whether data is lost when a pod is deleted, as with an emptyDir
- * @param budget the index of the disruption budget that selects the pods, {@link #FREE} or
- *     {@link #BOUND}
+ * @param budget the index of the disruption budget that selects the pods, or {@link #FREE} if no
+ *     budget does, or {@link #BOUND} if several budgets do
  */
 record PodGroup(
     List<String> pods,
@@ -38,7 +38,6 @@ record PodGroup(
     pods = List.copyOf(pods);
   }
 
-  /** Returns the number of pods in the group. */
   int size() {
     return pods.size();
   }

@@ -19,13 +19,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The fault-tolerance proof of one Kafka cluster. For each promise and type of failure, it gives
- * the smallest failure that breaks the promise, over all possible replica and pod placements.
- * Results are exact; any result that depends on unknown values is omitted.
+ * The fault-tolerance proof of one Kafka cluster. For each guarantee and type of failure, it gives
+ * the smallest failure that breaks the guarantee under any possible placement of replicas and pods.
+ * All results are exact, and a result that depends on unknown values is omitted.
  *
- * @param file the file of the cluster's first workload, or the overlay kustomization that builds it
- * @param cluster the namespace and name of that workload, such as {@code kafka/kafka}; an
- *     unspecified namespace is omitted
+ * @param file the file of the cluster's first workload, or the overlay kustomization that builds
+ *     that workload
+ * @param cluster the namespace (if specified) and name of that workload, such as {@code
+ *     kafka/kafka}
  * @param brokers the number of brokers
  * @param controllers the number of controllers
  * @param others the number of pods with unknown roles
@@ -35,7 +36,8 @@ import java.util.function.Function;
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
  *     (KK5001)}, or an empty string
  * @param gap the reason why no proof is possible, or an empty string
- * @param breaks the smallest failures that break each promise; empty if no proof is possible
+ * @param breaks the smallest failures that break each guarantee, or an empty map if no proof is
+ *     possible
  */
 public record Proof(
     String file,
@@ -68,7 +70,7 @@ public record Proof(
   /**
    * Returns the proofs for a bundle's clusters, skipping clusters in ZooKeeper mode.
    *
-   * @param blockers describes the effect of lint errors on a cluster
+   * @param blockers a function that describes the effect of lint errors on a cluster
    */
   public static List<Proof> of(ManifestModel bundle, Function<KafkaCluster, String> blockers) {
     List<Proof> proofs = new ArrayList<>();

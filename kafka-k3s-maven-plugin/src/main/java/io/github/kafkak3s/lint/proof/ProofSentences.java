@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Formats the results of a fault-tolerance proof as sentences. */
 final class ProofSentences {
-  /** The user-visible function that stops when the quorum is lost. */
+  /** The phrase that reports use for what stops working when the quorum is lost. */
   private static final String ELECTION = "leader election";
 
   private ProofSentences() {}
@@ -28,8 +28,8 @@ final class ProofSentences {
   }
 
   /**
-   * Describes the smallest pod failure that breaks each guarantee. Other types of failure are
-   * described only if fewer of them are needed to break the guarantee.
+   * Describes the smallest pod failure that breaks each guarantee. Another type of failure, such as
+   * a node failure, is described only if it breaks the guarantee with fewer failures.
    */
   static List<String> describeFailures(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
     List<String> sentences = new ArrayList<>();
@@ -57,8 +57,8 @@ final class ProofSentences {
   }
 
   /**
-   * Names the affected topics. Returns an empty string for the quorum, since the sentence already
-   * names its pods.
+   * Returns a sentence suffix that names the affected topics. If the failure breaks the quorum,
+   * returns an empty string, because the sentence already names the quorum's pods.
    */
   private static String affectedTopicsSuffix(MinimalFailure smallest) {
     return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().what() + ")";
@@ -77,7 +77,8 @@ final class ProofSentences {
       // adds no information.
       case ROLL, DRAIN ->
         smallest.size() == 0 && (pods.size() > 1 || !smallest.pods().equals(pods.pods()));
-      // A zone failure includes its nodes, so report it only if it takes fewer zones than nodes.
+      // A zone failure includes the failure of its nodes, so report it only if fewer zones than
+      // nodes must fail to break the guarantee.
       case ZONE ->
         smallest.size() < pods.size()
             && (found.get(Failure.NODE) == null

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the smallest failures that break one promise. For every minimal set of pods that breaks the
- * promise, it computes the fewest failures that take down those pods.
+ * Finds the smallest failures that break one guarantee. For every minimal set of pods whose loss
+ * breaks the guarantee, it computes the fewest failures that take down those pods.
  *
  * <p>If the Kubernetes nodes are unknown, it computes both the worst case (pods share nodes
- * wherever allowed) and the best case (no sharing). A result is reported only if the two agree.
+ * wherever allowed) and the best case (no pods share a node). A result is reported only if both
+ * cases agree.
  */
 final class Prover {
   private final FailureModel model;
@@ -47,8 +48,8 @@ final class Prover {
   }
 
   /**
-   * Returns whether the result for a failure type is reliable. Results for pod failures always are,
-   * because racks affect which replicas fail together but not how many pods may fail.
+   * Returns whether the result for a failure type is reliable. Results for pod failures are always
+   * reliable, because racks affect which replicas fail together but not how many pods may fail.
    */
   private boolean isReliable(Failure failure) {
     return failure == Failure.POD
@@ -81,7 +82,10 @@ final class Prover {
     sure.put(failure, Math.min(size, sure.getOrDefault(failure, size)));
   }
 
-  /** Returns the largest failure count that would improve on the best result so far. */
+  /**
+   * Returns the largest failure count that is smaller than the smallest count found so far. There
+   * is no limit if {@code known} is null.
+   */
   private static int maxImprovingCount(Integer known) {
     return known == null ? Topology.ANY_NUMBER : known - 1;
   }
@@ -138,10 +142,12 @@ final class Prover {
   }
 
   /**
-   * Returns the pods that are down for a rolling update or drain and that count as lost for the
-   * guarantee being checked. For durability, such pods keep their disks, so only some of them
-   * count: a broker lacks only the records acknowledged while it was down, those records are on at
-   * least {@code min.insync.replicas} other brokers, and a returning voter still has its log.
+   * Returns the pods that a rolling update or drain has taken down and that count as lost for the
+   * guarantee being checked.
+   *
+   * <p>For durability, only some of these pods count, because they keep their disks. A broker lacks
+   * only the records that were acknowledged while it was down, and those records are on at least
+   * {@code min.insync.replicas} other brokers. A voter still has its log when it returns.
    */
   private int[] podsCountedAsLost(int[] away, Cause cause) {
     int[] missing = away.clone();

@@ -3,8 +3,8 @@ package io.github.kafkak3s.lint.proof;
 import java.util.function.Consumer;
 
 /**
- * Enumerates sets of pods, represented as pod counts per group because pods in a group are
- * interchangeable. Stops at a fixed limit.
+ * Enumerates sets of pods, up to a fixed limit. Because the pods in a group are interchangeable, a
+ * set is represented as the number of pods from each group.
  */
 final class SmallestSets {
   /** The maximum number of pod sets that are examined for each guarantee. */

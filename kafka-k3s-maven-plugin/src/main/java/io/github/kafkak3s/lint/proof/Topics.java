@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A class of topics with the same replication factor and {@code min.insync.replicas}.
+ * A group of topics with the same replication factor and {@code min.insync.replicas}.
  *
  * @param name the description used in messages
  * @param replicas the replication factor, at least 1
@@ -32,13 +32,13 @@ public record Topics(String name, int replicas, int minIsr) {
   }
 
   /**
-   * Returns the distinct classes of default and internal topics, or empty if their settings are
-   * unknown. If nodes disagree, every variant is included. The share group state topic is omitted,
-   * because only share consumers need it.
+   * Returns the default and internal topics, grouped by replication settings, or empty if their
+   * settings are unknown. If the Kafka nodes have different settings, every variant is included.
+   * The share group state topic is omitted, because only share consumers need it.
    *
    * <p>Explicitly created topics use the controller's default replication factor, and auto-created
-   * topics use the broker's. With Eligible Leader Replicas, the controllers'
-   * {@code min.insync.replicas} applies; before Kafka 4.1, the partition leader's value applies.
+   * topics use the broker's. With Eligible Leader Replicas, the controllers' {@code
+   * min.insync.replicas} applies. Before Kafka 4.1, the partition leader's value applies.
    *
    * @param kept the {@code min.insync.replicas} in effect on the running cluster, which overrides
    *     the manifests
@@ -48,8 +48,8 @@ public record Topics(String name, int replicas, int minIsr) {
   }
 
   /**
-   * Returns the default and internal topic classes, plus the topics that the bundle creates with
-   * their own settings.
+   * Returns the default and internal topics, plus the topics that the bundle creates with their own
+   * settings.
    *
    * @param made the commands that create topics in this cluster
    * @param hasDefaults whether any topic uses the default replication factor
@@ -85,7 +85,7 @@ public record Topics(String name, int replicas, int minIsr) {
       }
       least.add(number.get());
     }
-    // No values are known if the controllers are in another bundle. Otherwise use the highest
+    // No values were collected if the controllers are in another bundle. Otherwise use the highest
     // min.insync.replicas, which is the worst case for writes and does not affect reads or
     // durability.
     return least.isEmpty()
@@ -147,7 +147,7 @@ public record Topics(String name, int replicas, int minIsr) {
     return isKnown;
   }
 
-  /** Adds a topic class unless the list already has one with the same settings. */
+  /** Adds a group of topics unless the list already has a group with the same settings. */
   private static void addIfDistinct(Topics one, List<Topics> topics) {
     for (Topics known : topics) {
       if (known.replicas == one.replicas && known.minIsr == one.minIsr) {

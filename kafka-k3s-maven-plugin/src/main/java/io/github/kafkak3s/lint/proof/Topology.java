@@ -5,13 +5,15 @@ import java.util.List;
 /**
  * The Kubernetes nodes and zones that pods may run on, with the scheduling constraints.
  *
- * @param nodes the groups of equivalent nodes; at most 64
+ * @param nodes the groups of equivalent nodes, at most 64
  * @param zones the zone names
- * @param isKnown whether the nodes are known; otherwise only the pods' own constraints are known
- * @param runsOn for each pod group, a bit set of the node groups that accept it
- * @param nodeConflicts for each pod group, a bit set of the pod groups it cannot share a node with,
- *     possibly including itself
- * @param zoneConflicts for each pod group, a bit set of the pod groups it cannot share a zone with
+ * @param isKnown whether the Kubernetes nodes are known. If not, only the pods' own constraints are
+ *     modelled
+ * @param runsOn for each pod group, a bit set of the node groups that it can run on
+ * @param nodeConflicts for each pod group, a bit set of the pod groups that it cannot share a node
+ *     with, possibly including itself
+ * @param zoneConflicts for each pod group, a bit set of the pod groups that it cannot share a zone
+ *     with
  * @param nodeCaps the limits on pods per node
  * @param zoneCaps the limits on pods per zone
  */

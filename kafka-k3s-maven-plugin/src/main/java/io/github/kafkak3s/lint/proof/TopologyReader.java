@@ -133,8 +133,8 @@ final class TopologyReader {
   }
 
   /**
-   * Converts spread constraints to pod limits. No node or zone may exceed the emptiest by more than
-   * {@code maxSkew}.
+   * Converts topology spread constraints to limits on the number of pods. A node or zone may have
+   * at most {@code maxSkew} more pods than the node or zone with the fewest pods.
    *
    * @param domains the number of nodes or zones, or 0 if unknown
    */

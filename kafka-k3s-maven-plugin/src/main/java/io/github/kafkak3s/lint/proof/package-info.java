@@ -1,5 +1,5 @@
 /**
- * Fault-tolerance proofs: computes which pod, node and zone failures break writes, reads,
+ * Fault-tolerance proofs, which compute the pod, node and zone failures that break writes, reads,
  * durability or the control plane of a Kafka cluster.
  */
 package io.github.kafkak3s.lint.proof;

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Orders findings by importance: severity, impact, the startup phase they block, then location.
- * Each cause directly precedes its consequences and takes the rank of the worst among them.
+ * Orders findings by importance. The sort keys are severity, impact, the startup phase that the
+ * finding blocks, and source location. A cause comes directly before its consequences, and the
+ * whole group is ranked like its worst finding.
  */
 final class CauseOrder {
-  /** The maximum length of a chain of causes, which guards against cycles. */
+  /** The maximum length of a chain of causes. The limit guards against cycles. */
   private static final int MAX_DEPTH = 10;
 
   /**
@@ -30,7 +31,10 @@ final class CauseOrder {
   private final Map<String, Finding> causes = new HashMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
-  /** A root finding and its consequences, with their combined rank. */
+  /**
+   * A root cause and the findings that result from it, with the severity and impact by which they
+   * are ranked together.
+   */
   private record Tree(List<Finding> findings, Severity severity, Impact impact) {
     static Tree of(List<Finding> findings, Map<String, Impact> ofObjects) {
       Finding worst = findings.stream()
@@ -69,7 +73,7 @@ final class CauseOrder {
     }
   }
 
-  /** Sorts findings that are given in location order. */
+  /** Sorts the given findings, which must already be ordered by source location. */
   CauseOrder(Collection<Finding> all) {
     Map<String, Impact> worstOfObjects = new HashMap<>();
     for (Finding finding : all) {
@@ -115,7 +119,10 @@ final class CauseOrder {
     return finding;
   }
 
-  /** Builds a key of rule and directory, so that a cause is looked up in the same bundle first. */
+  /**
+   * Builds a lookup key from a rule ID and a finding's directory, so that a cause is looked up in
+   * the same bundle first.
+   */
   private static String key(String ruleId, Finding near) {
     String file = near.place().file();
     return ruleId + " " + file.substring(0, file.lastIndexOf('/') + 1);

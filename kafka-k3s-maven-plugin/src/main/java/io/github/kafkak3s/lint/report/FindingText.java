@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats a finding for the console in the style of rustc: location and message, the source line
- * with a marker, the consequence, the help and related locations. The first line uses the format
- * that terminals and editors make clickable.
+ * Formats a finding for the console in the style of the Rust compiler. The output shows the
+ * location and message, the source line with a marker, the consequence, the help and any related
+ * locations. The first line uses the format that terminals and editors make clickable.
  */
 public final class FindingText {
   private static final int MAX_RELATED = 5;
@@ -27,9 +27,10 @@ public final class FindingText {
   /**
    * Creates a formatter.
    *
-   * @param prefix the prefix for file names: the path from the working directory to the project,
-   *     ending in {@code /}, or an empty string
-   * @param sources looks up the content of a file by the name used in source locations
+   * @param prefix the path from the working directory to the project, which is prepended to file
+   *     names. It is either empty or ends with {@code /}
+   * @param sources a function that returns the content of a file, given the file name in a source
+   *     location
    */
   public FindingText(String prefix, Function<String, Optional<String>> sources) {
     this.prefix = prefix;
@@ -61,7 +62,7 @@ public final class FindingText {
     if (!finding.cause().isEmpty()) {
       texts.add("  caused by " + finding.cause());
     }
-    // Omit links to generated manifests, since users do not edit them.
+    // Omit related locations in generated manifests, because users do not edit those files.
     List<Related> others =
         finding.related().stream().filter(related -> !related.isGenerated()).toList();
     for (Related related : others.stream().limit(MAX_RELATED).toList()) {
@@ -73,7 +74,7 @@ public final class FindingText {
     return texts.stream().map(Texts::escapeInvisible).toList();
   }
 
-  /** Returns the "happens" and "help" lines of a finding. */
+  /** Returns the lines that show a finding's consequence (labelled "happens") and its help text. */
   List<String> adviceLines(Finding finding) {
     List<String> texts = new ArrayList<>();
     if (!finding.consequence().isEmpty()) {

@@ -10,15 +10,14 @@ import java.util.List;
 
 /**
  * Formats findings as GitHub Actions workflow commands, which become annotations when printed to
- * standard output. GitHub shows only ten per severity and step (see problem-matchers.md in
- * actions/toolkit), so only the ten most important are written.
+ * standard output. GitHub shows only ten annotations per severity and step (see problem-matchers.md
+ * in actions/toolkit), so only the ten most important findings of each severity are written.
  */
 public final class GitHubCommands {
   private static final int MAX_OF_EACH = 10;
 
   private GitHubCommands() {}
 
-  /** Returns the workflow commands for a report. */
   public static List<String> lines(LintReport report, Tool tool) {
     List<String> lines = new ArrayList<>();
     List<Finding> findings = new CauseOrder(report.findings()).findings();

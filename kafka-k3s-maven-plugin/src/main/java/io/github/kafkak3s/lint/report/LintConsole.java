@@ -20,19 +20,26 @@ import java.util.stream.Collectors;
  * findings are shortened to one line.
  */
 public final class LintConsole {
-  /** The maximum number of finding groups for which the report still shows full details. */
+  /**
+   * The maximum number of finding groups that are shown in full detail. A report with more groups
+   * is shortened.
+   */
   private static final int MAX_DETAILED = 10;
 
-  /** The number of findings shown with advice in a brief report. */
+  /**
+   * The number of findings that are shown with their consequence and help in a shortened report.
+   */
   private static final int MAX_FIRST = 3;
 
-  /** The maximum number of lines in a brief report. */
+  /** The maximum number of lines in a shortened report. */
   private static final int MAX_BRIEF_LINES = 20;
 
   /** The maximum number of finding groups shown when full details are requested. */
   private static final int MAX_SHOWN = 100;
 
-  /** The maximum number of additional locations listed for a group. */
+  /**
+   * The maximum number of additional locations that are listed for a group of identical findings.
+   */
   private static final int MAX_ALIKE = 5;
 
   private final LintReport report;
@@ -68,9 +75,10 @@ public final class LintConsole {
   /**
    * Formats a report.
    *
-   * @param prefix the prefix for file names: the path from the working directory to the project,
-   *     ending in {@code /}, or an empty string
-   * @param sources looks up the content of a file by the name used in source locations
+   * @param prefix the path from the working directory to the project, which is prepended to file
+   *     names. It is either empty or ends with {@code /}
+   * @param sources a function that returns the content of a file, given the file name in a source
+   *     location
    * @param showsAll whether to show info findings and the details of every finding
    * @param details the command that shows the full report
    */
@@ -107,7 +115,6 @@ public final class LintConsole {
     return finding.severity() == Severity.WARNING && finding.impact() == Impact.IN_PRODUCTION;
   }
 
-  /** Returns the console output lines. */
   public List<Line> lines() {
     return List.copyOf(lines);
   }
@@ -117,7 +124,10 @@ public final class LintConsole {
     return isBrief;
   }
 
-  /** Returns the first finding shown, unless it is an info finding. */
+  /**
+   * Returns the first finding in the console output, or empty if there is none or it is an info
+   * finding.
+   */
   public Optional<Finding> firstShownFinding() {
     return order.findings().stream()
         .findFirst()

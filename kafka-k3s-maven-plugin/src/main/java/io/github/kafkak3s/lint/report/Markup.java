@@ -24,7 +24,6 @@ public final class Markup {
     return this;
   }
 
-  /** Closes an element. */
   public Markup close(String name) {
     out.append("</").append(name).append(">\n");
     return this;
@@ -54,7 +53,6 @@ public final class Markup {
     return this;
   }
 
-  /** Writes a newline. */
   public Markup newLine() {
     out.append('\n');
     return this;

@@ -114,7 +114,10 @@ public final class ProofText {
             .formatted(cause.what(), cause.replicas());
   }
 
-  /** Returns the first minimal failure of the given type and size that breaks any guarantee. */
+  /**
+   * Returns the first failure of the given type and size among the smallest failures that break
+   * each guarantee.
+   */
   private Optional<MinimalFailure> findFirstFailure(Failure failure, int size) {
     return proof.breaks().values().stream()
         .map(ofPromise -> ofPromise.get(failure))
@@ -144,7 +147,10 @@ public final class ProofText {
     return OptionalInt.of(least);
   }
 
-  /** Lists the pods that may share a Kubernetes node, if losing one node can break the cluster. */
+  /**
+   * Adds a line that lists the pods that may share a Kubernetes node, if losing one node can break
+   * the cluster.
+   */
   private void addColocatedPods() {
     findFirstFailure(Failure.NODE, 1)
         .ifPresent(smallest ->
@@ -152,8 +158,8 @@ public final class ProofText {
   }
 
   /**
-   * Adds how many more pods may fail during an update or drain. Cases where the update or drain
-   * alone breaks the cluster are listed later.
+   * Adds lines that state how many more pods may fail during a rolling update or drain. Cases in
+   * which the update or drain alone breaks the cluster are listed later.
    */
   private void addPlannedDowntimeTolerance() {
     OptionalInt update = toleratedFailures(Failure.ROLL);

@@ -30,7 +30,6 @@ public enum ReportFormat {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the name of the report file. */
   public String fileName() {
     return fileName;
   }

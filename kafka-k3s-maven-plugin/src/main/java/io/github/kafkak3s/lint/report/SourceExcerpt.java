@@ -19,8 +19,8 @@ final class SourceExcerpt {
   /**
    * Creates a formatter.
    *
-   * @param sources looks up the content of a file by the name used in source locations; empty if
-   *     unavailable
+   * @param sources a function that returns the content of a file, given the file name in a source
+   *     location, or empty if the file is unavailable
    */
   SourceExcerpt(Function<String, Optional<String>> sources) {
     this.sources = sources;

@@ -16,14 +16,15 @@ public final class SuppressionHint {
   private SuppressionHint() {}
 
   /**
-   * Returns suggestions for the most severe findings. Findings about whole files get no suggestion.
+   * Returns suggested suppressions for the most severe findings. Findings about whole files get no
+   * suggestion.
    *
-   * @param prefix the prefix for file names: the path from the working directory to the project,
-   *     ending in {@code /}, or an empty string
+   * @param prefix the path from the working directory to the project, which is prepended to file
+   *     names. It is either empty or ends with {@code /}
    */
   public static List<String> lines(LintReport report, String prefix) {
     List<Finding> findings = new CauseOrder(report.findings()).findings();
-    // Only the most severe findings matter, since they fail the build.
+    // Suggest suppressions only for the highest severity, because those findings fail the build.
     Severity worst =
         findings.stream().map(Finding::severity).min(Comparator.naturalOrder()).orElse(null);
     List<String> lines = new ArrayList<>();

@@ -15,15 +15,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The metadata that report formats need: the plugin version and the prefixes for file paths.
+ * The metadata that report formats need, such as the plugin version and the prefixes for file
+ * paths.
  *
  * @param version the version of this plugin
- * @param prefix the path from the build root to the project, ending in {@code /}, or an empty
- *     string
- * @param checkout the path from the repository root to the project, in the same form; CI systems
- *     resolve files from that root
+ * @param prefix the path from the build root to the project. It is either empty or ends with {@code
+ *     /}
+ * @param checkout the path from the repository root to the project, in the same form. CI systems
+ *     resolve file paths against the repository root
  * @param subject the linted directory or file, if it is not the project's kafka.yaml
- * @param pages looks up the Markdown page of a rule
+ * @param pages a function that returns the Markdown documentation of a rule
  */
 public record Tool(
     String version,
@@ -45,8 +46,8 @@ public record Tool(
   }
 
   /**
-   * Returns a file's path relative to the repository root. Resolves {@code ..} segments, which
-   * occur for manifests outside the project and which CI systems do not accept.
+   * Returns a file's path relative to the repository root. Any {@code ..} segments, which occur for
+   * manifests outside the project, are resolved because CI systems do not accept them.
    */
   String file(Place place) {
     Deque<String> names = new ArrayDeque<>();
@@ -74,7 +75,6 @@ public record Tool(
     return NAME + "/" + checkout + (subject.isEmpty() ? "" : subject + "/");
   }
 
-  /** Returns the URL of a rule's documentation page. */
   static String rulePageUrl(Rule rule) {
     return HOME + "/blob/main/docs/rules/" + rule.pageFileName();
   }

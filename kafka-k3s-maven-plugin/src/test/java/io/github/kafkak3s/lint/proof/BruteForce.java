@@ -127,8 +127,8 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
   }
 
   /**
-   * Returns whether an acknowledged record can exist only on lost disks, including records written
-   * while some pods were down.
+   * Returns whether an acknowledged record can be lost because all of its copies are on lost disks.
+   * This includes records that were written while some pods were down.
    */
   private boolean isLost(int disks, int planned) {
     if (isErased && lacksQuorum(disks)) {

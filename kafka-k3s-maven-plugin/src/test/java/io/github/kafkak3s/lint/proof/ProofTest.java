@@ -39,13 +39,13 @@ class ProofTest {
     private String spec = "";
     private String options = "";
 
-    /** Sets extra pod spec fields for the StatefulSets that are added next. */
+    /** Sets extra pod spec fields for subsequently added StatefulSets. */
     Manifests withPodSpec(String text) {
       podSpec = text.indent(6);
       return this;
     }
 
-    /** Sets extra spec fields for the StatefulSets that are added next. */
+    /** Sets extra spec fields for subsequently added StatefulSets. */
     Manifests withStatefulSetSpec(String text) {
       spec = text.indent(2);
       return this;
@@ -198,8 +198,9 @@ class ProofTest {
   }
 
   /**
-   * Returns the tolerated failures for one guarantee as a table row, with columns separated by
-   * spaces.
+   * Returns the number of tolerated failures of each type for one guarantee, separated by spaces. A
+   * column is "no" if the guarantee is broken without any failure, and "?" if the result is
+   * unknown.
    */
   private static String toleranceRow(Proof proof, Promise promise) {
     assertEquals("", proof.gap());

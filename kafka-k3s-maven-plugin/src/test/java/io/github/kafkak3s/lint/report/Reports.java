@@ -59,7 +59,6 @@ final class Reports {
     return new Rule(id, slug, impact, severity, summary, List.of());
   }
 
-  /** Returns a report without findings. */
   static LintReport empty() {
     return of(List.of());
   }
@@ -91,7 +90,7 @@ final class Reports {
                 new Finding.Identity("kafka.yaml", "", "2123456789abcdef0123456789abcdef"))));
   }
 
-  /** Returns the report of all rules on the seed manifests. */
+  /** Returns the report of all rules on the hand-written sample manifests. */
   static LintReport ofSeedManifests() {
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2026, 11, 24), Baseline.none(), false);
     Findings faults = new Findings();

@@ -15,12 +15,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Generates the list of Kubernetes kinds used in Kafka deployments and the fields of their types.
+ * Generates a text file that lists the Kubernetes kinds used in Kafka deployments, together with
+ * their fields and field types. The data comes from the model classes of the Kubernetes Java
+ * client.
  */
 public final class ExtractFields {
   private static final String MODELS = "io.kubernetes.client.openapi.models.";
 
-  /** The kinds by their newest API version. No supported K3s release serves the older versions. */
+  /**
+   * The Kubernetes kinds to list, keyed by their newest API version. Older API versions are
+   * omitted, because no supported K3s release serves them.
+   */
   private static final Map<String, List<String>> KINDS = new TreeMap<>(Map.of(
       "admissionregistration.k8s.io/v1",
       List.of("ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"),
@@ -74,7 +79,6 @@ public final class ExtractFields {
     Files.writeString(Path.of(arguments[0]), text());
   }
 
-  /** Returns the generated field list. */
   static String text() throws ReflectiveOperationException {
     return new ExtractFields().write();
   }

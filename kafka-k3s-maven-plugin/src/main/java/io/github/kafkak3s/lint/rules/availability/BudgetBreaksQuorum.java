@@ -27,7 +27,8 @@ public final class BudgetBreaksQuorum implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     List<AllowedDisruptions> disruptions = AllowedDisruptions.all(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
-      // Report each budget only once. The quorum is checked before the topics.
+      // Report each budget only once. If it endangers both the quorum and the topics, the quorum is
+      // reported because it is checked first.
       Set<AllowedDisruptions> reported = new HashSet<>();
       for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
         check(tolerance, disruptions, reported, reporter);
@@ -40,7 +41,10 @@ public final class BudgetBreaksQuorum implements LintRule {
     }
   }
 
-  /** Reports a Plan of system-upgrade-controller that deletes pods instead of evicting them. */
+  /**
+   * Reports a Plan of Rancher's system-upgrade-controller that deletes pods instead of evicting
+   * them.
+   */
   private static void checkUpgradePlan(K8sObject plan, Reporter reporter) {
     if (plan.group().equals("upgrade.cattle.io")
         && plan.node().textAt("spec", "drain", "disableEviction").equals("true")) {
@@ -80,8 +84,9 @@ public final class BudgetBreaksQuorum implements LintRule {
   }
 
   /**
-   * Adds up the evictions that all budgets allow and reports the budget that exceeds the fault
-   * tolerance. Budgets are independent, so their evictions can happen at the same time.
+   * Adds up the evictions that the budgets allow, and reports the first budget at which the total
+   * exceeds the fault tolerance. Budgets are independent, so their evictions can happen at the same
+   * time.
    */
   private static void check(
       FaultTolerance tolerance,

@@ -50,8 +50,8 @@ public final class DefaultHeap implements TemplateRule {
   }
 
   /**
-   * Reports a memory limit below 1 MiB. Kubernetes accepts {@code 512m}, but the suffix means
-   * thousandths, so the limit is rounded up to one byte.
+   * Reports a memory limit below 1 MiB. For example, Kubernetes accepts {@code 512m}, but the
+   * suffix {@code m} means thousandths, so the limit is rounded up to one byte.
    */
   private static void reportLimitBelowOneMebibyte(KafkaNode node, Reporter reporter) {
     YamlNode limit = node.container().node().at("resources", "limits", "memory");

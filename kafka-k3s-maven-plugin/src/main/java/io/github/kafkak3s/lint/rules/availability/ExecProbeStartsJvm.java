@@ -39,7 +39,7 @@ public final class ExecProbeStartsJvm implements TemplateRule {
         if (word.text().matches(SEARCH_PROGRAM)) {
           break;
         }
-        // The argument may be the path of a script in the bundle.
+        // If the argument is the path of a script in the bundle, search that script too.
         Optional<String> tool = findJvmProgram(word.text() + " "
             + String.join("\n", RequestedAddress.readScriptLines(node, word.text())));
         if (tool.isPresent()) {

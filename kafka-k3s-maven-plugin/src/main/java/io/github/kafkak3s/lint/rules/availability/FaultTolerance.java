@@ -14,8 +14,8 @@ import java.util.Optional;
  *
  * @param nodes the controllers or the brokers
  * @param max the largest number of nodes that may be down, at least 1
- * @param subject the function that fails if more nodes are down, as shown in messages, such as
- *     {@code the quorum of 3 controllers}
+ * @param subject a description of the part of the cluster that fails if more nodes are down, such
+ *     as {@code the quorum of 3 controllers}
  */
 record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
   /**

@@ -13,10 +13,11 @@ final class HeapSize {
   private HeapSize() {}
 
   /**
-   * Returns the maximum heap in MiB; empty if no option sets it. A size overrides a percentage.
+   * Returns the maximum heap size in MiB, or empty if no option sets it. An absolute size overrides
+   * a percentage.
    *
-   * @param options the options, separated by spaces
-   * @param memory the memory limit of the container in MiB, for percentages
+   * @param options the JVM options, separated by spaces
+   * @param memory the container's memory limit in MiB, to which a percentage is applied
    */
   static OptionalLong maxHeapMebibytes(String options, long memory) {
     OptionalLong size = explicitSize(options);

@@ -33,8 +33,8 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
 
   /**
    * Returns the first init container command that waits for a port of its own workload. Returns
-   * empty unless every pod of the workload waits like this, which means that no pod ever opens the
-   * port.
+   * empty unless every pod of the workload waits in this way, because otherwise another pod could
+   * open the port.
    */
   static Optional<InitDeadlock> of(ManifestModel bundle, Workload workload) {
     for (Container container : workload.initContainers()) {

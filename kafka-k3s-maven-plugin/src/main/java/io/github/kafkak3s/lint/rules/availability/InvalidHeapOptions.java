@@ -6,13 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Detects heap options that every JVM rejects. Kafka's scripts pass them to the JVM unchanged, so
- * quotes are kept and an argument without a leading hyphen is read as the main class.
+ * Detects heap options that every JVM rejects. Kafka's scripts pass the options to the JVM
+ * unchanged, so quotes are not removed, and an argument without a leading hyphen is read as the
+ * main class.
  */
 final class InvalidHeapOptions {
   /**
-   * Matches a size option. Values that contain a brace are skipped, because Flux, Helm or envsubst
-   * may substitute them.
+   * Matches a JVM option that sets a memory size. Values that contain a brace are skipped, because
+   * Flux, Helm or envsubst may substitute them.
    */
   private static final Pattern SIZE = Pattern.compile(
       "-(?:Xm[sxn]|Xss|XX:(?:\\w*(?:Heap|HeapRegion|Metaspace|DirectMemory|CodeCache|New|Stack)Size|MaxRAM)=)([^{]*)");
@@ -43,7 +44,8 @@ final class InvalidHeapOptions {
       if (findMalformedOption(word).isPresent()) {
         return findMalformedOption(word);
       }
-      // Options such as --add-opens and -cp take their value as a separate argument.
+      // Options such as --add-opens and -cp take their value as a separate argument, which
+      // therefore needs no leading hyphen.
       boolean isOfOption = before.startsWith("--") || before.equals("-cp") || before.equals("-p");
       if (!word.isEmpty() && "-@".indexOf(word.charAt(0)) < 0 && !isOfOption) {
         return Optional.of(word + " does not begin with a hyphen");

@@ -13,7 +13,8 @@ import java.util.Optional;
 /** KK7001: reports a startup or liveness probe that kills a broker before it has started. */
 public final class LivenessKillsStart implements TemplateRule {
   /**
-   * The seconds to allow for a restart after a crash on a small node, if the disk size is unknown.
+   * The minimum time in seconds that a liveness probe should allow. It is enough for a broker to
+   * restart after a crash on a small Kubernetes node. A large disk may require more time.
    */
   private static final long MIN_SECONDS = 300;
 
@@ -72,7 +73,7 @@ public final class LivenessKillsStart implements TemplateRule {
 
   /**
    * Reports a probe that allows too little time for log recovery. After a crash, a broker rereads
-   * its unflushed records, which are at most the active segments.
+   * its unflushed records, which in the worst case fill all of its active segments.
    */
   private static void checkRecoveryTime(
       KafkaNode node, Probe probe, long budget, String help, Reporter reporter) {
@@ -100,8 +101,8 @@ public final class LivenessKillsStart implements TemplateRule {
   }
 
   /**
-   * Returns whether the log survives a container restart. An emptyDir counts, because the kubelet
-   * restarts only the container and keeps the pod's volumes.
+   * Returns whether Kafka's log directories survive a container restart. This includes an emptyDir,
+   * because the kubelet restarts only the container and keeps the pod's volumes.
    */
   private static boolean hasLog(KafkaNode node) {
     return node.hasPersistentLog()
@@ -121,8 +122,8 @@ public final class LivenessKillsStart implements TemplateRule {
   }
 
   /**
-   * Returns the seconds needed to read the active segments of as many partitions as fit on the
-   * disk, or 0 if partitions have no size limit.
+   * Estimates how many seconds it takes to read the active segments of a full disk. Returns 0 if
+   * partitions have no size limit or the disk size is unknown.
    */
   private static long estimateRecoverySeconds(KafkaNode node) {
     long retention = node.declared().number("log.retention.bytes").orElse(-1L);

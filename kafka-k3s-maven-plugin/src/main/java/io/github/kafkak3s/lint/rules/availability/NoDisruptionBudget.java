@@ -67,7 +67,10 @@ public final class NoDisruptionBudget implements ClusterRule {
         : "partitions go offline, and acks=all fails";
   }
 
-  /** Returns whether a role has several Kafka nodes and the given workloads run any of them. */
+  /**
+   * Returns whether a role (broker or controller) has several Kafka nodes, and the given workloads
+   * run at least one of them.
+   */
   private static boolean runsReplicatedRole(List<KafkaNode> role, List<Workload> workloads) {
     return role.size() > 1 && role.stream().map(KafkaNode::workload).anyMatch(workloads::contains);
   }

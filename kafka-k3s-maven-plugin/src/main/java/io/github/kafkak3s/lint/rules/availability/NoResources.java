@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * KK7009: reports containers without a memory limit. A container that also lacks a memory request
- * is killed first when its node runs out of memory. Kubernetes uses a limit as the default request.
+ * is killed first when its node runs out of memory. If only a limit is set, Kubernetes also uses it
+ * as the request.
  */
 public final class NoResources implements TemplateRule {
   @Override

@@ -35,7 +35,8 @@ public final class NoSpareNode implements LintRule {
       }
     }
     for (List<KafkaNode> group : groups) {
-      // If one workload alone has too few nodes, report only that workload.
+      // If a single workload already has more pods than eligible Kubernetes nodes, report only that
+      // workload instead of the whole group.
       List<KafkaNode> tooMany = group.stream()
           .map(List::of)
           .filter(alone -> countPods(alone) > countNodes(alone, nodes))
@@ -46,8 +47,8 @@ public final class NoSpareNode implements LintRule {
   }
 
   /**
-   * Adds a Kafka node to the first group in which anti-affinity separates it from every member, or
-   * else starts a new group.
+   * Adds a Kafka node to the first group whose members are all separated from it by anti-affinity.
+   * Starts a new group if there is no such group.
    */
   private static void addToGroup(KafkaNode node, List<List<KafkaNode>> groups) {
     for (List<KafkaNode> group : groups) {
@@ -105,7 +106,10 @@ public final class NoSpareNode implements LintRule {
         .count();
   }
 
-  /** Returns whether required anti-affinity separates two pods; it applies in both directions. */
+  /**
+   * Returns whether required anti-affinity separates two pods. It is enough that one of the pods
+   * declares it.
+   */
   private static boolean areSeparated(KafkaNode one, KafkaNode other) {
     return hasAntiAffinityTo(one.workload(), other.workload())
         || hasAntiAffinityTo(other.workload(), one.workload());
@@ -116,8 +120,8 @@ public final class NoSpareNode implements LintRule {
   }
 
   /**
-   * Returns whether a workload has a required affinity or anti-affinity term with the hostname
-   * topology key that selects the other workload's pods.
+   * Returns whether a workload has a required affinity or anti-affinity term that selects the other
+   * workload's pods and uses the host name as its topology key.
    */
   static boolean hasRequiredTerm(Workload workload, String affinity, Workload other) {
     for (YamlNode term : workload.podSpec().itemsAt("affinity", affinity, REQUIRED)) {

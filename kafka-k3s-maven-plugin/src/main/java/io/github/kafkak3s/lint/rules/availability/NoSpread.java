@@ -31,7 +31,7 @@ public final class NoSpread implements ClusterRule {
    */
   private static final int MAX_TEMPLATES = 100;
 
-  /** The Kafka nodes whose placement is checked together. */
+  /** A group of Kafka nodes whose placement is checked together. */
   private enum Group {
     CONTROLLERS("controllers"),
     BROKERS("brokers"),
@@ -177,7 +177,10 @@ public final class NoSpread implements ClusterRule {
     }
   }
 
-  /** Returns a large set of Kafka nodes that can run on one Kubernetes node. */
+  /**
+   * Returns Kafka nodes that the scheduler may place on the same Kubernetes node. The set is chosen
+   * greedily, so it may not be the largest possible.
+   */
   private static List<KafkaNode> colocatableNodes(List<KafkaNode> nodes) {
     List<KafkaNode> firsts = new ArrayList<>();
     List<KafkaNode> together = new ArrayList<>();
@@ -225,8 +228,8 @@ public final class NoSpread implements ClusterRule {
   }
 
   /**
-   * Returns the source location of the term with a wrong topology key or selector, or else the
-   * location of the pod template.
+   * Returns the source location of the anti-affinity or topology spread term that has a wrong
+   * topology key or selector. Falls back to the location of the pod template.
    */
   private static Place findingLocation(Workload workload) {
     for (YamlNode term : PodPlacement.termsWithMisspeltKey(workload)) {

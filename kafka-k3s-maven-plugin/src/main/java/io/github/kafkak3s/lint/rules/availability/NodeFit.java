@@ -16,8 +16,9 @@ final class NodeFit {
    * A pod requirement that a Kubernetes node does not meet.
    *
    * @param node the YAML value that sets the requirement
-   * @param demand the requirement, as shown in messages
-   * @param host the conflicting property of the Kubernetes node, as shown in messages
+   * @param demand a description of the requirement, for use in messages
+   * @param host a description of the conflicting property of the Kubernetes node, for use in
+   *     messages
    */
   record UnmetRequirement(YamlNode node, String demand, String host) {}
 
@@ -36,8 +37,8 @@ final class NodeFit {
   }
 
   /**
-   * Returns whether a workload has a toleration that could match a node's unknown taint.
-   * Tolerations for the built-in {@code node.kubernetes.io/} taints do not count.
+   * Returns whether a workload has a toleration that could match a node's taint, if the key of that
+   * taint is unknown. Tolerations for the built-in {@code node.kubernetes.io/} taints do not count.
    */
   static boolean mayTolerate(Workload workload) {
     return workload.podSpec().itemsAt("tolerations").stream()

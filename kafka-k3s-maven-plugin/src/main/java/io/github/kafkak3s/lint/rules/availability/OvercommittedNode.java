@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * KK7016: reports pods that together need more memory, CPU or disk than the nodes can provide in
- * any placement.
+ * KK7016: reports pods that together need more memory, CPU or disk space than the Kubernetes nodes
+ * can provide, however the pods are placed.
  */
 public final class OvercommittedNode implements LintRule {
   /**
@@ -92,9 +92,9 @@ public final class OvercommittedNode implements LintRule {
   }
 
   /**
-   * A group of pods with the same resource demand.
+   * A group of pods with the same resource requirements.
    *
-   * @param size the demand of each pod
+   * @param size the resources that each pod needs
    * @param pods the number of pods
    */
   private record Pods(PodResources size, int pods) {}
@@ -121,7 +121,8 @@ public final class OvercommittedNode implements LintRule {
       sum = sum.add(size.multiply(BigDecimal.valueOf(pods.pods())));
       count += pods.pods();
       boolean isFull = sum.compareTo(room.stream().reduce(BigDecimal.ZERO, BigDecimal::add)) > 0;
-      // The list is sorted by size, so every pod counted so far is at least this large.
+      // The list is sorted by descending size, so every pod counted so far needs at least this
+      // amount.
       if (isFull || count > podsThatFit(size, room)) {
         report(demand, pods, count, hosts, reporter);
         return true;

@@ -14,7 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** KK7017: reports a rolling update that restarts too many pods at once or leaves some pods out. */
+/**
+ * KK7017: reports a rolling update that restarts too many pods at once or does not update all pods.
+ */
 public final class ParallelRollout implements LintRule {
   private static final String STRATEGY = "updateStrategy";
   private static final String ROLLING = "rollingUpdate";

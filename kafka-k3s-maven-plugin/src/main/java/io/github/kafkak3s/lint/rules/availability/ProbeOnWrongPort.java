@@ -122,8 +122,9 @@ public final class ProbeOnWrongPort implements NodeRule {
   }
 
   /**
-   * Returns the impact of a probe that always fails. A failing readiness probe also stops the
-   * cluster from starting if the StatefulSet waits for its first pod.
+   * Returns the impact of a probe that always fails. A failing readiness probe also prevents the
+   * cluster from starting if the StatefulSet waits for its first pod to become ready before it
+   * creates the others.
    */
   public static Impact impact(Workload workload, String probe) {
     boolean waits = workload.object().is("StatefulSet")

@@ -5,14 +5,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The recommended heap size of a Kafka node: half of its memory limit, but at least enough to
- * start.
+ * Computes the recommended heap size of a Kafka node, which is half of its memory limit but at
+ * least enough to start.
  *
  * @param min the smallest heap that Kafka starts with, in MiB
  * @param overhead the JVM's memory outside the heap, in MiB
  * @param buffer the size of the log cleaner's buffer in MiB, or 0 if the node has no log cleaner
  * @param minHeadroom the minimum memory to leave for the page cache and JVM overhead, in MiB
- * @param isGenerated whether the manifests are generated, so that the heap is set in kafka.yaml
+ * @param isGenerated whether the manifests are generated, in which case the heap size is set in
+ *     kafka.yaml
  */
 record RecommendedHeap(
     long min, long overhead, long buffer, long minHeadroom, boolean isGenerated) {
@@ -80,7 +81,6 @@ record RecommendedHeap(
     return limit < buffer + overhead;
   }
 
-  /** Returns whether a heap leaves too little memory for the page cache. */
   boolean leavesTooLittlePageCache(long heap, long limit) {
     return limit - heap < minHeadroom || (limit - heap) * 10 < limit * 4;
   }

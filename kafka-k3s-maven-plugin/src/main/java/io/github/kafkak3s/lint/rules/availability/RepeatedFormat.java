@@ -30,7 +30,10 @@ final class RepeatedFormat {
 
   private RepeatedFormat() {}
 
-  /** Returns the format command that makes the container's second start fail. */
+  /**
+   * Returns the {@code kafka-storage format} command that fails when the container starts for the
+   * second time.
+   */
   static Optional<Command> of(KafkaNode node, ContainerRun container) {
     boolean isKept = !node.logDirectories().isEmpty()
         && node.logDirectories().stream().allMatch(LogDirectory::isOnPersistentVolume);
@@ -56,8 +59,8 @@ final class RepeatedFormat {
   }
 
   /**
-   * Returns whether a script checks for meta.properties only in directories that are not log
-   * directories.
+   * Returns whether a script tests for the existence of meta.properties, but only in directories
+   * other than Kafka's log directories.
    */
   private static boolean checksOtherDirectory(KafkaNode node, String script) {
     Matcher asked = GUARD.matcher(script);

@@ -19,7 +19,7 @@ import java.util.Set;
  *
  * @param host the name of the node
  * @param pods the number of pods that may run on the node
- * @param volume one of the node's volumes
+ * @param volume one of the PersistentVolumes on the node
  */
 record VolumeHosts(String host, int pods, PersistentVolume volume) {
   /**
@@ -51,7 +51,8 @@ record VolumeHosts(String host, int pods, PersistentVolume volume) {
       return Optional.empty();
     }
     int most = Collections.max(byHost.values().stream().map(List::size).toList());
-    // If there are spare volumes, the scheduler may choose volumes on other nodes.
+    // If there are spare volumes and the pods prefer separate nodes, assume that the scheduler
+    // chooses volumes on different nodes.
     boolean isSpread = volumes.size() > nodes.size()
         && byHost.size() > 1
         && nodes.size() > 1

@@ -13,7 +13,10 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
   private static final Pattern CHECKSUM =
       Pattern.compile("(?i)checksum|sha1|sha256|hash|md5|configmap|config-version");
 
-  /** Matches a name that ends with a hash. A Kustomize hash may consist of letters only. */
+  /**
+   * Matches a name that ends with a content hash. The second alternative covers Kustomize hashes
+   * that contain no digit.
+   */
   private static final Pattern HASHED =
       Pattern.compile("(?:^|-)(?:(?=[a-z]*+[0-9])[a-z0-9]{8,}+|[bcdfghkmt]{10})$");
 

@@ -8,7 +8,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.HashSet;
 import java.util.Set;
 
-/** KK9016: reports custom resources whose CRDs are not part of K3s, once per API group. */
+/**
+ * KK9016: reports custom resources whose CRDs are not part of K3s. Each API group is reported once.
+ */
 public final class CrdAssumed implements LintRule {
   private static final String SKIP = "SkipDryRunOnMissingResource=true";
 

@@ -57,8 +57,8 @@ public final class DangerousSyncOption implements LintRule {
   }
 
   /**
-   * Checks the sync options of an Argo CD Application or a Flux Kustomization, which apply to all
-   * objects that it manages.
+   * Checks the sync options of an Argo CD Application or a Flux Kustomization. These options apply
+   * to every object that the Application or Kustomization manages.
    */
   private static void checkApplication(K8sObject object, Reporter reporter) {
     if (object.is("Application") && object.group().equals("argoproj.io")) {

@@ -137,8 +137,8 @@ public final class DriftProneForm implements LintRule {
   }
 
   /**
-   * Reports a Service, container or NetworkPolicy port without a protocol. Server-side apply uses
-   * the protocol as part of the list key.
+   * Reports a Service, container or NetworkPolicy port without a protocol. The protocol matters
+   * because server-side apply uses it as part of the key that identifies a list item.
    */
   private static void checkPortProtocol(YamlNode port, Reporter reporter) {
     boolean isPort = port.at("port") != null || port.at("containerPort") != null;

@@ -20,7 +20,8 @@ public final class NoKustomization implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     ManifestSet set = bundle.set();
     Optional<Place> place = bundle.place();
-    // An error that breaks the Kustomize build may also be the reason that no brokers were found.
+    // Skip a bundle without brokers, unless its kustomization has an error and it mentions Kafka.
+    // That error may be the reason why no brokers were found.
     if (place.isEmpty() && (set.kustomized().problems().isEmpty() || !mentionsKafka(set))) {
       return;
     }

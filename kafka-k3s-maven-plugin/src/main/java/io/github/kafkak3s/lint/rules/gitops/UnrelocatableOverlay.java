@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * KK9015: reports a kustomization, Flux Kustomization or Argo CD Application that relocates a
- * bundle. Kustomize renames objects but does not update the advertised listeners, voters and node
- * ids inside them.
+ * KK9015: reports a kustomization, Flux Kustomization or Argo CD Application that renames a
+ * bundle's objects or moves them to another namespace. Kustomize does not update the advertised
+ * listeners, voters and node ids inside those objects.
  */
 public final class UnrelocatableOverlay implements LintRule {
   private static final Set<String> CHANGING =
@@ -51,10 +51,14 @@ public final class UnrelocatableOverlay implements LintRule {
     }
   }
 
-  /** Reports a deployer that moves Kafka out of the namespace that its host names contain. */
+  /**
+   * Reports a Flux Kustomization or Argo CD Application that deploys Kafka to a namespace other
+   * than the one that is hard-coded in Kafka's host names.
+   */
   private static void checkNamespace(Deployer deployer, boolean isGenerated, Reporter reporter) {
     for (KafkaNode node : reporter.bundle().firstNodes()) {
-      // Argo CD's destination applies only to objects without a namespace.
+      // The destination namespace of an Argo CD Application applies only to objects that have no
+      // namespace of their own.
       YamlNode target = deployer
           .namespace()
           .map(YamlMap.Entry::value)
@@ -102,7 +106,10 @@ public final class UnrelocatableOverlay implements LintRule {
         .findFirst();
   }
 
-  /** Returns whether a text appears in a node's workload or in a ConfigMap that it uses. */
+  /**
+   * Returns whether the given text appears in a Kafka node's workload or in a ConfigMap that the
+   * workload uses.
+   */
   private static boolean appearsInWorkloadOrConfigMap(
       ManifestModel bundle, KafkaNode node, String text) {
     Stream<K8sObject> configMaps = Reference.of(node.workload()).stream()

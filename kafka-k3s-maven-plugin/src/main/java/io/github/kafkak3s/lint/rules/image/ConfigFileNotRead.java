@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 /** KK4005: reports a mounted properties file that Kafka does not read. */
 public final class ConfigFileNotRead implements LintRule {
   /**
-   * The properties whose effective values the message compares with the file, most important first.
+   * The properties for which the message contrasts the effective value with the value in the unread
+   * file, most important first.
    */
   private static final List<String> IMPORTANT = List.of(
       "default.replication.factor",

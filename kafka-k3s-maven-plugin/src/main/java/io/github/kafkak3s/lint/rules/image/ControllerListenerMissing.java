@@ -29,8 +29,8 @@ public final class ControllerListenerMissing implements LintRule {
   }
 
   /**
-   * Returns whether the node's listeners are known. The defaults of bitnami/kafka depend on the
-   * tag, so for that image they must be set explicitly.
+   * Returns whether the node's listeners are known. The default listeners of bitnami/kafka depend
+   * on the image tag, so for that image the listeners are known only if they are set explicitly.
    */
   private static boolean areListenersKnown(KafkaNode node) {
     return node.image() != KafkaImage.BITNAMI
@@ -48,7 +48,8 @@ public final class ControllerListenerMissing implements LintRule {
       return;
     }
     List<String> bound = listeners.get().stream().map(ListenerAddress::name).toList();
-    // Kafka converts listener names to upper case, except in controller.listener.names.
+    // Compare case-sensitively, because Kafka converts listener names to upper case everywhere
+    // except in controller.listener.names.
     if (!Collections.disjoint(bound, names.orElse(List.of()))) {
       return;
     }

@@ -19,7 +19,9 @@ import java.util.stream.Collectors;
 public final class EnvMapping implements TemplateRule {
   private static final String LISTENER = "listener.name.";
 
-  /** Matches a SCRAM mechanism name, even if its hyphens were turned into dots or underscores. */
+  /**
+   * Matches a SCRAM mechanism name, even if its hyphens have been turned into dots or underscores.
+   */
   private static final Pattern SCRAM = Pattern.compile("scram[._-]sha[._-](256|512)[.]");
 
   @Override
@@ -49,7 +51,8 @@ public final class EnvMapping implements TemplateRule {
 
   /**
    * Returns the intended name of a per-listener property. Returns empty if the listeners are
-   * unknown, because {@code sasl.ssl.…} could belong to a listener named SASL.
+   * unknown, because the name is then ambiguous: {@code sasl.ssl.…} could also belong to a listener
+   * named SASL.
    */
   private static Optional<String> findIntendedListenerProperty(KafkaNode node, String rest) {
     Set<String> names = node.listeners().stream()

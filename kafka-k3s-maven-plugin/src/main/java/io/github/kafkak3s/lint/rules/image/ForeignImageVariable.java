@@ -103,7 +103,7 @@ public final class ForeignImageVariable implements TemplateRule {
             .isPresent();
   }
 
-  /** Returns the equivalent variable name for the given image. */
+  /** Returns the name of the environment variable that has the same effect in the given image. */
   private static Optional<String> equivalentVariable(KafkaImage image, String name) {
     return switch (name) {
       case CLUSTER_ID -> Optional.of(BITNAMI_CLUSTER_ID);

@@ -21,8 +21,8 @@ public final class FrozenImage implements LintRule {
       Set.of("docker.io", "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com");
 
   /**
-   * Bitnami repositories with no tags left. The other Bitnami repositories still have
-   * {@code latest} (bitnami/containers#83267).
+   * The Bitnami repositories from which all tags have been deleted. The other Bitnami repositories
+   * still have the tag {@code latest} (bitnami/containers#83267).
    */
   private static final Set<String> EMPTY =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");
@@ -85,7 +85,7 @@ public final class FrozenImage implements LintRule {
   }
 
   /**
-   * Returns the reason that an image can no longer be pulled, or empty if it is not known to be
+   * Returns the reason why an image can no longer be pulled, or empty if it is not known to be
    * withdrawn.
    */
   private static Optional<String> findWithdrawalReason(ImageRef image) {

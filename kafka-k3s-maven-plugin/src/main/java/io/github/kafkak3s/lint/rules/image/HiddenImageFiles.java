@@ -44,8 +44,8 @@ public final class HiddenImageFiles implements TemplateRule {
   }
 
   /**
-   * Returns whether the logging configuration stays hidden. The image's entrypoint recreates the
-   * file if the mount is writable.
+   * Returns whether a mount still hides the logging configuration after the entrypoint has run. The
+   * image's entrypoint recreates the file if the mount is writable.
    */
   private static boolean staysHiddenAfterStartup(KafkaNode node, Mount mount) {
     return switch (node.start().by()) {

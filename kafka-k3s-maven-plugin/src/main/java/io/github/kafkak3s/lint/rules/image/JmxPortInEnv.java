@@ -39,8 +39,8 @@ public final class JmxPortInEnv implements TemplateRule {
   }
 
   /**
-   * Reports the first probe that runs a Kafka tool with the variable set. Returns whether there is
-   * such a probe.
+   * Reports the first probe that runs a Kafka tool while the environment variable with the JVM port
+   * is set. Returns whether there is such a probe.
    */
   private static boolean reportProbe(KafkaNode node, JvmPort port, Reporter reporter) {
     String name = port.variable().name();
@@ -70,7 +70,10 @@ public final class JmxPortInEnv implements TemplateRule {
     return false;
   }
 
-  /** Returns the tool that a command runs, unless the command may reset the variable. */
+  /**
+   * Returns the Kafka tool that a command runs, or empty if the command may unset or override the
+   * given environment variable.
+   */
   private static Optional<String> findKafkaTool(String command, String variable) {
     List<String> words = List.of(SEPARATOR.split(command));
     if (words.contains(variable) || command.contains("env -i")) {

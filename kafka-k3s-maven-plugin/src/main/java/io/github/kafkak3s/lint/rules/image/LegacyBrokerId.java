@@ -6,7 +6,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.start.Variable;
 import java.util.Optional;
 
-/** KK4008: reports a node id that is set as {@code broker.id}, its name in ZooKeeper mode. */
+/**
+ * KK4008: reports a node id that is set through {@code broker.id}, the property's name in ZooKeeper
+ * mode.
+ */
 public final class LegacyBrokerId implements TemplateRule {
   private static final Optional<String> OLD = Optional.of("broker.id");
 

@@ -4,7 +4,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK4003: cp-kafka exits if KAFKA_ADVERTISED_LISTENERS is not set for a broker. */
+/**
+ * KK4003: reports a broker without KAFKA_ADVERTISED_LISTENERS, which the cp-kafka image requires in
+ * order to start.
+ */
 public final class MissingAdvertisedListenersEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

@@ -4,7 +4,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK4002: cp-kafka exits if CLUSTER_ID is not set. */
+/**
+ * KK4002: reports a Kafka node without CLUSTER_ID, which the cp-kafka image requires in order to
+ * start.
+ */
 public final class MissingClusterId implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

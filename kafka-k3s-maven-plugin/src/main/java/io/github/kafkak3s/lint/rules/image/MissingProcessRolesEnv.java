@@ -5,7 +5,10 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.lint.TemplateRule;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 
-/** KK4001: cp-kafka starts in KRaft mode only if KAFKA_PROCESS_ROLES is set. */
+/**
+ * KK4001: reports a Kafka node without KAFKA_PROCESS_ROLES, which the cp-kafka image requires in
+ * order to start in KRaft mode.
+ */
 public final class MissingProcessRolesEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {

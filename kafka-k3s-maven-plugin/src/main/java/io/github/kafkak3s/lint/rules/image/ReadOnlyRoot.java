@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 public final class ReadOnlyRoot implements TemplateRule {
   private static final String FIELD = "readOnlyRootFilesystem";
 
-  /** Matches the JVM options that move the directory into which the libraries are unpacked. */
+  /**
+   * Matches the JVM options that set the directory into which Kafka unpacks the native snappy and
+   * zstd libraries.
+   */
   private static final Pattern TEMP_DIRECTORY = Pattern.compile(
       "-D(?:java\\.io\\.tmpdir|org\\.xerial\\.snappy\\.tempdir|ZstdTempFolder)=([^\\s\"']+)");
 

@@ -28,15 +28,15 @@ public final class ServiceLinkEnv implements LintRule {
   private static final String PORT = "_PORT";
 
   /**
-   * The wurstmeister image, which passes the injected KAFKA_PORT variable on to Kafka 2.8 and so
-   * makes Kafka exit (wurstmeister/kafka-docker#122).
+   * The wurstmeister image. It passes the injected KAFKA_PORT variable on to Kafka 2.8, which then
+   * exits (wurstmeister/kafka-docker#122).
    */
   private static final String WURSTMEISTER = "wurstmeister/kafka";
 
   /**
-   * Maps a Service name to the image that fails because of that name: Kubernetes injects a port
-   * variable for the Service, and the image rejects the variable as deprecated. See the
-   * {@code configure} scripts of the Confluent images.
+   * Maps a Service name to the image that fails to start if such a Service exists. Kubernetes
+   * injects a port variable for the Service, and the image rejects that variable as deprecated. See
+   * the {@code configure} scripts of the Confluent images.
    */
   private static final Map<String, String> REJECTING = Map.of(
       "schema-registry",
@@ -46,7 +46,7 @@ public final class ServiceLinkEnv implements LintRule {
       NAME,
       WURSTMEISTER);
 
-  /** Newer tags of cp-kafka-rest ignore the port variable if this variable is set. */
+  /** The variable that makes newer tags of cp-kafka-rest ignore the injected port variable. */
   private static final String REST_LISTENERS = "KAFKA_REST_LISTENERS";
 
   @Override
@@ -73,8 +73,8 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /**
-   * Reports a workload, such as Schema Registry, whose image rejects the port variable that a
-   * Service injects.
+   * Reports a workload, such as Schema Registry, whose image rejects the port variable that
+   * Kubernetes injects for a Service.
    */
   private static void checkPort(Workload workload, Service service, Reporter reporter) {
     String image = REJECTING.get(service.name());
@@ -98,7 +98,10 @@ public final class ServiceLinkEnv implements LintRule {
     }
   }
 
-  /** Returns whether a container runs the image's entrypoint and does not set the variable. */
+  /**
+   * Returns whether a container runs the entrypoint of the given image and does not override the
+   * injected variable.
+   */
   private static boolean rejectsInjectedVariable(
       Container container, String image, String variable) {
     return container.image().shortRepository().equals(image)
@@ -119,8 +122,8 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /**
-   * Returns whether Kubernetes injects a Service's variables into the pods, which requires a
-   * cluster IP and the same namespace.
+   * Returns whether Kubernetes injects a Service's variables into the given pods. It does so only
+   * if the Service has a cluster IP and is in the pods' namespace.
    */
   private static boolean receivesServiceVariables(K8sObject pods, Service service) {
     return !service.isHeadless()
@@ -129,8 +132,9 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   /**
-   * Returns the variables that Kubernetes sets for a Service and that no script unsets (Kubernetes
-   * page "Service", "Environment variables"; {@code envvars.go} of the kubelet).
+   * Returns the environment variables that Kubernetes sets for a Service and that no script unsets.
+   * See "Environment variables" on the Kubernetes page "Service", and the kubelet's {@code
+   * envvars.go}.
    */
   private static List<String> injectedVariables(KafkaNode node, Service service) {
     String prefix = variablePrefixOf(service);

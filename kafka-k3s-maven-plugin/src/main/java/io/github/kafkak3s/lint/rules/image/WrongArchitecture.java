@@ -57,7 +57,10 @@ public final class WrongArchitecture implements LintRule {
     }
   }
 
-  /** Returns the architectures that a pod's images are known to need. */
+  /**
+   * Returns the CPU architectures that a workload's images must support, because its pods may be
+   * scheduled on nodes with those architectures.
+   */
   private static Set<String> requiredArchitectures(LintContext context, Workload workload) {
     NodeRequirements required = NodeRequirements.of(workload);
     Set<String> needed = new TreeSet<>(required

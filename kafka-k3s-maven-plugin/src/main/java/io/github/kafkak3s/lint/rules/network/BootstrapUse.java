@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A broker port that another workload in the bundle connects to, found through an address in the
- * workload's environment, command or ConfigMap.
+ * A broker port that another workload in the bundle connects to. Such connections are detected from
+ * addresses in that workload's environment, command or ConfigMap.
  *
  * @param target the workload that runs the brokers
  * @param port the container port

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * KK5013: reports a certificate that lacks an advertised host name, which TLS clients reject. Also
- * reports issuers that cannot sign the required host names.
+ * KK5013: reports a certificate that TLS clients reject because it lacks an advertised host name.
+ * Also reports issuers that cannot issue certificates for the required host names.
  */
 public final class CertificateNames implements LintRule {
   private static final String HOST_CHECK = "ssl.endpoint.identification.algorithm";
@@ -94,7 +94,10 @@ public final class CertificateNames implements LintRule {
                 && matches(name.text().toLowerCase(Locale.ROOT), host));
   }
 
-  /** A wildcard matches exactly the first label (RFC 6125, section 6.4.3). */
+  /**
+   * Returns whether a DNS name in a certificate matches a host. A wildcard matches exactly the
+   * first label (RFC 6125, section 6.4.3).
+   */
   private static boolean matches(String name, String host) {
     String bare = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     int dot = bare.indexOf('.');
@@ -102,7 +105,10 @@ public final class CertificateNames implements LintRule {
         || name.startsWith("*.") && dot > 0 && name.substring(1).equals(bare.substring(dot));
   }
 
-  /** Returns whether other brokers connect to the host over TLS and therefore verify it. */
+  /**
+   * Returns whether other brokers connect to the host over TLS, and therefore verify the host name
+   * against the certificate.
+   */
   private static boolean isVerifiedByPeers(ManifestModel bundle, KafkaNode node, String host) {
     return UnresolvableAdvertisedHost.hasPeers(bundle, node)
         && node.listeners().stream()

@@ -52,8 +52,8 @@ public final class ControllerOpen implements TemplateRule {
   }
 
   /**
-   * Returns whether an ingress rule allows all pods to reach a port. Port ranges are not evaluated
-   * and yield false.
+   * Returns whether a NetworkPolicy ingress rule allows all pods to reach a port. Returns false for
+   * port ranges, which are not evaluated.
    */
   private static boolean allowsAll(YamlNode rule, Workload workload, int port) {
     List<YamlNode> ports = rule.itemsAt("ports");

@@ -139,8 +139,8 @@ public final class ExternalAccessMismatch implements LintRule {
   static List<ExternalAccess> findClientAccesses(
       ManifestModel bundle, List<Route> routes, KafkaNode node) {
     List<ExternalAccess> all = ExternalAccess.findPathsTo(bundle, routes, node);
-    // A hostPort may be meant for other brokers or be left over from a conversion tool. It
-    // therefore counts as external access only if no listener advertises an external host.
+    // A hostPort may be meant for other brokers or be left over from a conversion tool. Count it as
+    // external access only if no listener advertises an external host.
     boolean isHostless = !node.workload().isOnHostNetwork()
         && all.stream()
             .map(ExternalAccess::listener)
@@ -149,7 +149,8 @@ public final class ExternalAccessMismatch implements LintRule {
         .filter(each -> !each.listener().isController())
         .filter(each -> each.type() != ExternalAccess.Type.HOST
             || isHostless && !node.mayBeInterNodeListener(each.listener()))
-        // The behaviour of an Ingress controller is known only if ssl-passthrough is set.
+        // Skip an Ingress without ssl-passthrough, because the behaviour of its controller is then
+        // unknown.
         .filter(each -> !each.object().is("Ingress") || each.port() > 0)
         .toList();
   }
@@ -179,8 +180,8 @@ public final class ExternalAccessMismatch implements LintRule {
     boolean isByHost = spec.at("tls") == null
         && spec.itemsAt("routes").stream()
             .allMatch(route -> route.textAt("match").matches("HostSNI\\(`[^*]+`\\)"));
-    // If a service sets tls or a serversTransport, Traefik can open its own TLS connection to the
-    // broker.
+    // Do not treat TLS as terminated if a backend service sets tls or serversTransport, because
+    // Traefik can then open its own TLS connection to the broker.
     boolean isTerminated = spec.at("tls") instanceof YamlMap
         && spec.textAt("tls", "passthrough").matches("|false")
         && spec.itemsAt("routes").stream()
@@ -274,8 +275,8 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   /**
-   * Returns whether no proxy route matches a host name, which clients send as the TLS server name
-   * (SNI).
+   * Returns whether no proxy route matches the given host name. Proxies route by this name, which
+   * clients send as the TLS server name (SNI).
    */
   private static boolean isUnrouted(List<Route> routes, List<ExternalAccess> to, String host) {
     return host.matches("[a-z0-9.-]*[a-z]")
@@ -287,8 +288,8 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   /**
-   * Returns whether the external access may expose a port. A LoadBalancer Service also has node
-   * ports.
+   * Returns whether a Service, route or host port may expose the given port. A LoadBalancer Service
+   * also exposes node ports.
    */
   private static boolean mayExposePort(ExternalAccess access, int port) {
     return access.port() == 0
@@ -297,8 +298,8 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   /**
-   * Returns whether an external Service exposes the port for non-Kafka pods, which may proxy it to
-   * Kafka.
+   * Returns whether an external Service exposes the port for pods that do not run Kafka. Those pods
+   * may proxy the connections to Kafka.
    */
   private static boolean isOpenedByProxy(ManifestModel bundle, int port) {
     return bundle.services().stream()
@@ -309,7 +310,8 @@ public final class ExternalAccessMismatch implements LintRule {
 
   /**
    * Returns whether external clients may be able to use at least one listener that the Service or
-   * route exposes. One is enough, because the remaining ports may be meant for other brokers.
+   * route exposes. One usable listener is enough, because the remaining ports may be meant for
+   * other brokers.
    */
   private static boolean mayWorkForExternalClients(
       ManifestModel bundle, KafkaNode node, ExternalAccess access, List<ExternalAccess> accesses) {
@@ -320,13 +322,14 @@ public final class ExternalAccessMismatch implements LintRule {
 
   /**
    * Returns whether a listener's advertised address may work for external clients. Also returns
-   * true if an inter-broker listener is advertised as localhost, because KK5002 already reports
-   * that address, as well as bare pod names.
+   * true if an inter-broker listener is advertised as localhost. KK5002 already reports such
+   * addresses, as it does bare pod names.
    */
   private static boolean mayWorkForExternalClients(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     if (node.advertisesOwnName(listener)) {
-      // With hostNetwork, the pod has the host name of its Kubernetes node.
+      // The pod's own host name is usable from outside only with hostNetwork, which gives the pod
+      // the host name of its Kubernetes node.
       return node.workload().isOnHostNetwork();
     }
     if (isPodIp(node, listener) || isUnadvertised(node, listener)) {
@@ -345,7 +348,7 @@ public final class ExternalAccessMismatch implements LintRule {
 
   /**
    * Returns whether a listener is missing from {@code advertised.listeners}. The inter-broker
-   * listener is excluded: Kafka exits without it, which KK5012 reports.
+   * listener is excluded, because Kafka exits if it is missing and KK5012 reports that case.
    */
   private static boolean isUnadvertised(KafkaNode node, NodeListener listener) {
     return listener.advertised().isEmpty()
@@ -361,7 +364,8 @@ public final class ExternalAccessMismatch implements LintRule {
       ManifestModel bundle, KafkaNode node, ExternalAccess access, Reporter reporter) {
     NodeListener listener = access.listener();
     ListenerAddress address = listener.advertised().orElse(listener.bind());
-    // A listener that kafka.yaml does not expose is advertised with the pod's own name and port.
+    // In a generated bundle, the address shows whether kafka.yaml exposes the listener, because an
+    // unexposed listener is advertised with the pod's own name and port.
     boolean isExposed = bundle.context().isGenerated()
         ? address.port() != listener.bind().port()
             || !bundle.dns().resolve(address.host(), "").refersTo(node.workload())
@@ -379,7 +383,8 @@ public final class ExternalAccessMismatch implements LintRule {
     } else if (isPodIp(node, listener)) {
       fault = "advertised by the IP address of the pod";
       consequence = CONNECT + ", and reach no broker";
-      // Some clouds make pod IP addresses reachable from outside the cluster.
+      // The address may still work, because some clouds make pod IP addresses reachable from
+      // outside the cluster.
       mayWork = address.port() == listener.bind().port()
           && (access.type() != ExternalAccess.Type.NODE_PORT
               || node.mayBeInterNodeListener(listener));

@@ -59,7 +59,10 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
   }
 
-  /** Two listeners may share a port only with one IPv4 and one IPv6 address (KIP-797). */
+  /**
+   * Returns whether two listeners conflict. Listeners may share a port only if one has an IPv4
+   * address and the other an IPv6 address (KIP-797).
+   */
   private static boolean shareSocket(ListenerAddress one, ListenerAddress other) {
     boolean areSeparate = HostForm.isAddress(one.host())
         && HostForm.isAddress(other.host())
@@ -118,8 +121,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   private void checkProtocolMap() {
     Optional<NodeOption> written = node.declared().findExplicit(MAP);
     Optional<List<String>> pairs = node.declared().list(MAP);
-    // Without a protocol map, the check needs the controller listener names. KK4009 reports them if
-    // they are missing.
+    // Without a protocol map, this check needs controller.listener.names, so skip it if that
+    // property is missing. KK4009 reports that case.
     boolean isKnown = written.isPresent()
         || node.declared().lacks(MAP)
             && node.image() != KafkaImage.BITNAMI
@@ -144,7 +147,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
     }
     List<String> names = new ArrayList<>();
     for (NodeListener listener : node.listeners()) {
-      // Without a protocol map, Kafka maps controller listeners to PLAINTEXT (KIP-631).
+      // Skip controller listeners if there is no protocol map, because Kafka then maps them to
+      // PLAINTEXT (KIP-631).
       if (written.isPresent() || !listener.isController()) {
         names.add(listener.name());
       }
@@ -238,8 +242,8 @@ record ListenerCheck(KafkaNode node, Reporter reporter) {
   }
 
   /**
-   * Checks that the listeners between Kafka nodes accept the SASL mechanism that the nodes use,
-   * which is GSSAPI by default.
+   * Checks that the controller and inter-broker listeners accept the SASL mechanism with which the
+   * Kafka nodes connect to them. The default mechanism is GSSAPI.
    */
   private void checkSaslMechanisms() {
     for (NodeListener listener : node.listeners()) {

@@ -25,8 +25,8 @@ public final class LiteralAddress implements LintRule {
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     if (bundle.context().isGenerated()) {
-      // In a generated bundle, only the host of an exposed listener can be an IP address, and that
-      // is supported.
+      // Skip generated bundles. Their only IP addresses are the hosts of external listeners, for
+      // which IP addresses are supported.
       return;
     }
     for (KafkaNode node : bundle.nodes()) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * KK5014: reports NetworkPolicies that block traffic that Kafka needs. K3s enforces them, so a
+ * KK5014: reports NetworkPolicies that block Kafka's traffic. K3s enforces NetworkPolicies, so a
  * selected pod accepts only explicitly allowed traffic.
  */
 public final class NetworkPolicyBlocks implements LintRule {
@@ -141,7 +141,8 @@ public final class NetworkPolicyBlocks implements LintRule {
   }
 
   /**
-   * Returns whether the voter list uses the port of a listener that is not a controller listener.
+   * Returns whether a listener's port appears in the voter list, although the listener is not a
+   * controller listener.
    */
   private static boolean isInVoterList(KafkaNode node, NodeListener listener) {
     return !listener.isController()
@@ -149,7 +150,7 @@ public final class NetworkPolicyBlocks implements LintRule {
             .anyMatch(voter -> voter.port() == listener.bind().port());
   }
 
-  /** Returns whether a Service exposes the listener and it is not the inter-broker listener. */
+  /** Returns whether a listener is exposed by a Service and is not the inter-broker listener. */
   private static boolean isExposedToClients(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     return !node.isInterBrokerListener(listener)

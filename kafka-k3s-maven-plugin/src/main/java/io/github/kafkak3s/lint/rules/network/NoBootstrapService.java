@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * KK5003: reports a cluster whose only Service is headless. The quorum needs that Service to
- * resolve to every pod, so clients also get pods that are not ready.
+ * resolve to every pod, so clients that bootstrap through it may also connect to pods that are not
+ * ready.
  */
 public final class NoBootstrapService implements ClusterRule {
   @Override

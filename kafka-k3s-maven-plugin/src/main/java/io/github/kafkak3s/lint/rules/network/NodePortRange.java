@@ -65,8 +65,8 @@ public final class NodePortRange implements LintRule {
   }
 
   /**
-   * Returns the external access to a listener if none of its node ports matches the advertised
-   * port.
+   * Returns the NodePort Service access to a listener whose node port differs from the advertised
+   * port. Returns empty if any access to the listener may match that port.
    */
   private static Optional<ExternalAccess> findAccessWithMismatchedPort(
       NodeListener listener, int advertised, List<ExternalAccess> accesses) {
@@ -144,8 +144,8 @@ public final class NodePortRange implements LintRule {
   }
 
   /**
-   * Reports a broker whose advertised node port is not opened by any Service, although a node port
-   * exposes the same listener on other brokers.
+   * Reports a broker that advertises a node port that no Service opens, although other brokers do
+   * have a node port for the same listener.
    */
   private static void reportMissingService(
       KafkaNode broker, NodeListener listener, int port, Reporter reporter) {

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects pods that use their node's DNS, which cannot resolve Services and pods. This happens with
- * {@code dnsPolicy: Default}, and with {@code hostNetwork} unless the policy is
- * {@code ClusterFirstWithHostNet} (Kubernetes, "Pod's DNS Policy").
+ * Detects pods that use the DNS resolver of their Kubernetes node, which cannot resolve Services
+ * and pods. This happens with {@code dnsPolicy: Default}, and with {@code hostNetwork} unless the
+ * policy is {@code ClusterFirstWithHostNet}. See "Pod's DNS Policy" in the Kubernetes
+ * documentation.
  */
 final class PodDns {
   private PodDns() {}

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** KK5019: cert-manager writes PKCS#1 keys by default, and Kafka reads only PKCS#8. */
+/**
+ * KK5019: reports a private key in a format that Kafka cannot read. By default, cert-manager writes
+ * PKCS#1 keys, but Kafka reads only PKCS#8.
+ */
 public final class PrivateKeyForm implements LintRule {
   /** Keywords that indicate that a script converts a key or creates a Java key store. */
   private static final List<String> CONVERTERS = List.of("pkcs8", "openssl", "keytool", "pkcs12");
@@ -73,8 +76,8 @@ public final class PrivateKeyForm implements LintRule {
   }
 
   /**
-   * Returns whether a file comes from the certificate's Secret, or is on an emptyDir to which an
-   * init container may have copied it.
+   * Returns whether a file comes from the certificate's Secret, or is on an emptyDir into which an
+   * init container may have copied the Secret's files.
    */
   private static boolean mayComeFromCertificate(
       K8sObject certificate, KafkaNode node, String path) {

@@ -27,8 +27,8 @@ final class RenewedAuthority {
   private static void check(K8sObject root, Reporter reporter) {
     String help = "set duration: 87600h and privateKey: {rotationPolicy: Never}";
     String duration = root.node().textAt("spec", "duration");
-    // Since cert-manager 1.18, rotationPolicy defaults to Always, so an unset policy also replaces
-    // the key.
+    // Only Never keeps the private key. Since cert-manager 1.18, rotationPolicy defaults to Always,
+    // so an unset policy also replaces the key.
     if (!root.node().textAt("spec", "privateKey", "rotationPolicy").equals("Never")) {
       reporter
           .at(
@@ -54,7 +54,10 @@ final class RenewedAuthority {
     }
   }
 
-  /** Follows {@code ca} issuers up to the Certificate that a {@code selfSigned} issuer signs. */
+  /**
+   * Returns the root CA of a certificate. Follows the chain of {@code ca} issuers until it reaches
+   * a Certificate with a {@code selfSigned} issuer.
+   */
   private static Optional<K8sObject> findRootCa(K8sObject certificate, List<K8sObject> objects) {
     Set<K8sObject> visited = new HashSet<>();
     Optional<K8sObject> current = findIssuingCa(certificate, objects);
@@ -80,8 +83,8 @@ final class RenewedAuthority {
         .flatMap(secret -> objects.stream()
             .filter(each -> each.is("Certificate"))
             .filter(each -> each.node().textAt("spec", "secretName").equals(secret))
-            // For a ClusterIssuer, accept any namespace: the namespace of its Secret is set by
-            // cert-manager's command-line flags.
+            // For a ClusterIssuer, accept any namespace, because the namespace of its Secret is set
+            // by a command-line flag of cert-manager.
             .filter(each -> reference.isClusterIssuer()
                 || K8sObject.maybeSameNamespace(each.namespace(), certificate.namespace()))
             .findFirst());

@@ -111,8 +111,8 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   }
 
   /**
-   * Adds the port that {@code prometheus.io/} annotations select. Without a port annotation
-   * Prometheus scrapes all declared ports; that case is handled only if exactly one port is
+   * Adds the port that {@code prometheus.io/} annotations select. Without a port annotation,
+   * Prometheus scrapes all declared ports, but this method then adds a port only if exactly one is
    * declared.
    */
   private static void addAnnotatedPort(

@@ -71,7 +71,8 @@ public final class ServiceLbPortClash implements LintRule {
               .severity(isServiceLbConfirmed(bundle) ? ERROR : WARNING)
               .help("set a different port for each Service and advertise it, or use type NodePort")
               .related(other.object().place(), "the first Service");
-          // The start order is not fixed, so Kafka's Service may be the one that loses the port.
+          // Either Service may lose the port, depending on which starts first, so the conflict also
+          // affects Kafka if the other Service is Kafka's.
           if (bundle.kafkaWorkloads().stream().anyMatch(other::selects)) {
             report.affectsKafka();
           }

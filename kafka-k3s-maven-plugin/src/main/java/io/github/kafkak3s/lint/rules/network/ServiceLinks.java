@@ -9,8 +9,9 @@ import io.github.kafkak3s.manifests.objects.Service;
 import java.util.Locale;
 
 /**
- * KK5004: reports enabled Service links if a Service's name would produce KAFKA_* variables once it
- * has a cluster IP. KK4011 covers Services that already have a cluster IP.
+ * KK5004: reports pods with {@code enableServiceLinks} on, if Kubernetes would inject KAFKA_*
+ * variables as soon as a Service gets a cluster IP. KK4011 covers Services that already have a
+ * cluster IP.
  */
 public final class ServiceLinks implements TemplateRule {
   @Override

@@ -138,7 +138,8 @@ public final class ServiceNameMismatch implements LintRule {
     }
     KafkaCluster cluster = bundle.clusterOf(nodes.get(0)).orElseThrow();
     Set<Voter> voters = new LinkedHashSet<>(cluster.voterList());
-    // Brokers may have a different voter list than the controllers.
+    // Include the voters of every node, because brokers may have a different voter list than the
+    // controllers.
     for (KafkaNode node : cluster.nodes()) {
       voters.addAll(node.voterList());
     }

@@ -19,9 +19,9 @@ public final class ShortCertificate implements LintRule {
   private static final long DAY = 24 * 3600;
 
   /**
-   * The minimum time, in seconds, that the old certificate should stay valid after a renewal. Kafka
-   * has a new release every four months, and each upgrade restarts the pods, which loads the
-   * renewed certificate.
+   * The minimum time, in seconds, that the old certificate should stay valid after a renewal. It
+   * matches Kafka's release interval of four months, because each upgrade restarts the pods and so
+   * loads the renewed certificate.
    */
   private static final long MIN_OVERLAP = 120 * DAY;
 

@@ -121,7 +121,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     }
   }
 
-  /** Returns whether other brokers may connect to a node. */
+  /** Returns whether other brokers may connect to a Kafka node. */
   static boolean hasPeers(ManifestModel bundle, KafkaNode node) {
     return node.workload().replicas() > 1
         || bundle
@@ -342,8 +342,8 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static Optional<Problem> findLoopbackProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {
     boolean isServed = serviceAddress(bundle, node, listener).isPresent();
-    // A listener that other brokers do not use may have a separate forwarded localhost port for
-    // each pod.
+    // Check whether several brokers advertise the same address, because localhost can work for a
+    // client listener if each pod has its own forwarded port.
     boolean isShared = hasPeers(bundle, node)
         && !hasExternalAccess(bundle, node, listener)
         && bundle.clusterOf(node).orElseThrow().brokers().stream()
@@ -366,9 +366,9 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   /**
-   * Returns the problem, if any, with an advertised host name that the manifests do not define. On
-   * a listener without external access, such a name cannot refer to a host on the local network and
-   * is often a leftover Docker container name.
+   * Returns the problem, if any, with an advertised host name that the manifests do not define. If
+   * the listener has no external access, such a name cannot refer to a host on the local network.
+   * It is often a leftover Docker container name.
    */
   private static Optional<Problem> findUnknownHostProblem(
       ManifestModel bundle, KafkaNode node, NodeListener listener, String host) {

@@ -13,9 +13,12 @@ import java.util.Optional;
 
 /** The cert-manager issuer types that are unsuitable for the certificates of Kafka nodes. */
 enum UnsuitableIssuer {
-  /** A public CA, which requires domain validation through public DNS or a public address. */
+  /**
+   * An ACME issuer, which is a public CA that validates domains through public DNS or a public
+   * address.
+   */
   ACME("acme", "ACME does not sign cluster-internal names"),
-  /** A self-signed issuer, which has no CA that the nodes could share. */
+  /** A self-signed issuer, which provides no common CA that all Kafka nodes could trust. */
   SELF_SIGNED(
       "selfSigned",
       "each certificate is its own CA, so after a renewal the first pod that restarts"

@@ -19,7 +19,7 @@ import java.util.Map;
  * removed or misplaced.
  *
  * @param node the first Kafka node of the workload that sets the property
- * @param setting the property as it is set
+ * @param setting the property's name, value and source location
  * @param status the status of the property in that release
  */
 record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
@@ -33,13 +33,14 @@ record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
       OptionCatalogue catalogue = node.declared().catalogue();
       Map<String, String> file = rawValuesByName(node);
       for (NodeOption fact : node.declared().all()) {
-        // Skip empty variables, which only clear a value that a Service or the image would set.
-        // Also skip the variables of unknown images, which may map them in any way.
+        // Skip empty variables, because they only clear a value that a Service or the image would
+        // set. Also skip the variables of unknown images, because it is unknown how such an image
+        // maps them to properties.
         boolean isNone = fact.isFromVariable()
             && (!node.image().isKnown() || fact.value().filter(String::isBlank).isPresent());
         if (fact.isWritten() && !isNone) {
           OptionStatus status = catalogue.status(OptionKind.BROKER, fact.name(), file);
-          // Properties that were removed in 3.0 still work in older images.
+          // Accept properties that were removed in Kafka 3.0 if the image is older than that.
           boolean isThere = status.isRead()
               || status.status() == Status.REMOVED && node.isBefore(Threshold.OLDEST_REMOVALS);
           if (!isThere) {

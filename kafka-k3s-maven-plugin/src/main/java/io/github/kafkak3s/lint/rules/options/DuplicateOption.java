@@ -108,7 +108,8 @@ public final class DuplicateOption implements NodeRule {
       return;
     }
     boolean isId = counts.equals("node.id");
-    // Compare in every pod: a constant broker.id may match the node.id of only one pod.
+    // Compare the values in every pod, because a constant broker.id may match the node.id of only
+    // one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
         .anyMatch(each -> haveDifferentValues(
             each.declared().findExplicit(counts), each.declared().findExplicit(alias)));

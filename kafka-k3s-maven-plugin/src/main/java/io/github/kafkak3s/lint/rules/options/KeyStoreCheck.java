@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Checks the key store type and password of TLS listeners. Kafka assumes JKS if
- * {@code ssl.keystore.type} is not set, and requires a password for every type except PEM (see
+ * Checks the key store type and password of TLS listeners. Kafka assumes JKS if {@code
+ * ssl.keystore.type} is not set, and it requires a password for every type except PEM (see Kafka's
  * {@code DefaultSslEngineFactory}).
  */
 record KeyStoreCheck(KafkaNode node, Reporter reporter) {

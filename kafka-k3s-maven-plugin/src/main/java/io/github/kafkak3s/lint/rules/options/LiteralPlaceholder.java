@@ -91,8 +91,8 @@ public final class LiteralPlaceholder implements NodeRule {
   }
 
   /**
-   * Returns the first {@code $(…)} command substitution in a variable's value. The image's
-   * entrypoint does not pass values through a shell, so it is never expanded.
+   * Returns the first {@code $(…)} command substitution in a variable's value. Such a substitution
+   * is never expanded, because the image's entrypoint does not pass values through a shell.
    */
   private static Optional<Reference> findCommandSubstitution(String text) {
     return Placeholders.findReferences(text).stream()
@@ -110,9 +110,10 @@ public final class LiteralPlaceholder implements NodeRule {
   }
 
   /**
-   * Returns whether no tool can fill in the placeholder before the manifests are applied, because
-   * the variable exists only in the pod or each pod needs a different value. Such tools handle
-   * <code>${NAME}</code> and <code>{{ NAME }}</code>, but not config provider references.
+   * Returns whether a placeholder cannot be filled in by a tool such as {@code envsubst} before the
+   * manifests are applied. This is the case if the variable exists only in the pod, or if each pod
+   * needs a different value. Such tools handle <code>${NAME}</code> and <code>{{ NAME }}</code>,
+   * but not config provider references.
    */
   private static boolean isNeverExpanded(
       Reference reference, String option, String text, KafkaNode node, Reporter reporter) {

@@ -96,7 +96,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
     return true;
   }
 
-  /** Returns a JAAS option that no listener reads. */
+  /** Returns a JAAS config property that is set but that no listener reads. */
   private Optional<NodeOption> unreadJaasOption() {
     for (NodeOption option : node.declared().all()) {
       boolean isRead = false;

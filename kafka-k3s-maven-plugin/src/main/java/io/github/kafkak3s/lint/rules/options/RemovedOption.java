@@ -20,8 +20,8 @@ public final class RemovedOption implements LintRule {
         boolean isLost = option.status().fix().isEmpty();
         Reporter.FindingBuilder report = option.report(reporter);
         if (option.setting().isFromVariable() && option.setting().name().equals("port")) {
-          // Do not advise removing KAFKA_PORT alone: Kubernetes would inject the variable again for
-          // a Service named kafka.
+          // Do not advise only removing KAFKA_PORT, because Kubernetes would then inject the
+          // variable for a Service named "kafka".
           report.help("use listeners, and set enableServiceLinks: false in the pod template");
         }
         (isLost ? report.markLatent() : report).consequence("Kafka ignores it");

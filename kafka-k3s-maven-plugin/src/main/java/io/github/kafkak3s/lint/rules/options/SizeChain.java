@@ -41,8 +41,8 @@ public final class SizeChain implements NodeRule {
     boolean isWritten = options.firstExplicit(List.of(limit, MESSAGE)).isPresent();
     long message = options.number(MESSAGE).orElse(0L);
     long max = options.number(limit).orElse(Long.MAX_VALUE);
-    // Allow some slack: with the defaults, the replica fetch size is 12 bytes below the message
-    // limit.
+    // Tolerate a difference of 64 bytes, because even with Kafka's defaults the replica fetch size
+    // is 12 bytes below the message limit.
     return isWritten && message - 64 > max;
   }
 

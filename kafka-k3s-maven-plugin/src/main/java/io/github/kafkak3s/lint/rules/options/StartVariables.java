@@ -18,7 +18,7 @@ final class StartVariables {
   private static final String PREFIX = "KAFKA_";
 
   /**
-   * Variables that a script reads and that the image also converts to a property, which Kafka
+   * Variables that a start script reads. The image also converts them to properties, which Kafka
    * ignores.
    */
   private static final Set<String> READ = Set.of("""
@@ -56,9 +56,9 @@ final class StartVariables {
   private StartVariables() {}
 
   /**
-   * Returns whether a script or another variable reads a variable.
+   * Returns whether an environment variable is used by a script or referenced by another variable.
    *
-   * @param used the variables that scripts and other variables read
+   * @param used the variables that the bundle's scripts and other variables refer to
    */
   static boolean isRead(Set<String> used, String variable) {
     return READ.contains(variable) || used.contains(variable);

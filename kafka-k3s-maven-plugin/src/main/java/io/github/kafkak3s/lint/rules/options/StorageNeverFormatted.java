@@ -14,7 +14,10 @@ import io.github.kafkak3s.manifests.start.KafkaStart;
 import java.util.List;
 import java.util.Optional;
 
-/** KK3004: reports a KRaft node whose log directories are not formatted for it. */
+/**
+ * KK3004: reports a KRaft node whose log directories are never formatted, or are formatted for a
+ * different node.
+ */
 public final class StorageNeverFormatted implements NodeRule {
   private static final String UNFORMATTED =
       "Kafka exits with \"No readable meta.properties files found\"";

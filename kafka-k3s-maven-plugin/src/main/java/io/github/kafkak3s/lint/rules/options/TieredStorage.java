@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the properties that tiered storage (KIP-405) requires. Kafka's config validation does not
- * cover them; instead, {@code RemoteLogManager} fails when the broker creates it.
+ * cover these properties. Instead, the broker fails when it creates its {@code RemoteLogManager}.
  */
 final class TieredStorage {
   private static final String ENABLE = "remote.log.storage.system.enable";
@@ -129,7 +129,8 @@ final class TieredStorage {
   }
 
   /**
-   * Checks the listener through which the metadata manager's clients connect to their own broker.
+   * Checks the listener through which the Kafka clients of the remote log metadata manager connect
+   * to the local broker.
    */
   private static void checkMetadataListener(KafkaNode node, NodeOption option, Reporter reporter) {
     Optional<String> name = option.value().map(String::trim);

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * KK3018: reports a timeout that is too short for its related interval, such as a session timeout
- * for the heartbeat interval.
+ * KK3018: reports a timeout that is too short for a related interval, such as a session timeout
+ * that is too short for the heartbeat interval.
  */
 public final class TimeoutChain implements ClusterRule {
   private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
@@ -76,8 +76,8 @@ public final class TimeoutChain implements ClusterRule {
   }
 
   /**
-   * Reports two conflicting numeric properties. The finding points at the first property that is
-   * set explicitly.
+   * Reports two conflicting numeric properties. The finding points at whichever property is set
+   * explicitly, preferring the first.
    */
   static Reporter.FindingBuilder report(
       Reporter reporter, Options one, String first, Options other, String second) {

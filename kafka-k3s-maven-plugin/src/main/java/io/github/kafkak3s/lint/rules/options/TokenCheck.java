@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks the requirements of Kafka's built-in OAUTHBEARER callback handlers. The JVM must allow the
- * URLs that they open, and newer releases also require the expected issuer and audience.
+ * Checks the requirements of Kafka's built-in OAUTHBEARER callback handlers. The URLs that the
+ * handlers open must be on the JVM's allow list, and newer Kafka releases also require an expected
+ * issuer and audience to be configured.
  */
 record TokenCheck(KafkaNode node, Reporter reporter) {
   private static final String OPTIONS = "sasl.oauthbearer.";

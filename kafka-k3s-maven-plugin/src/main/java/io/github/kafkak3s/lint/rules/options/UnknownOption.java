@@ -53,7 +53,8 @@ public final class UnknownOption implements LintRule {
   }
 
   /**
-   * Reports variables that name a property but lack the image's prefix, so the image ignores them.
+   * Reports environment variables that are named after a Kafka property but lack the image's
+   * prefix, which makes the image ignore them.
    */
   private static void checkMissingPrefix(KafkaNode node, Reporter reporter) {
     Set<String> used = null;
@@ -106,8 +107,9 @@ public final class UnknownOption implements LintRule {
   }
 
   /**
-   * Returns whether a variable's name is a misspelled property, differing only in part of one word
-   * or in the word boundaries. Images convert every variable with their prefix to a property.
+   * Returns whether a variable's name looks like a misspelled Kafka property, because it differs
+   * from a known property only within one word or in the placement of the dots. This check is
+   * needed because images convert every variable with their prefix to a property.
    */
   private static boolean isMisspelt(CheckedOption option) {
     String name = option.setting().name();

@@ -41,7 +41,8 @@ public final class UnsatisfiableReplication implements ClusterRule {
         && !brokers.get().isEmpty()) {
       check(cluster, brokers.get().size(), reporter);
       TieredStorage.checkBrokers(cluster, brokers.get().size(), reporter);
-      // If the bundle has several clusters, it is unknown which cluster a script connects to.
+      // Check scripts only if the bundle has a single cluster. Otherwise it is unknown which
+      // cluster a script connects to.
       if (reporter.bundle().clusters().size() == 1) {
         checkTopicCreationCalls(reporter.bundle(), cluster, brokers.get().size(), reporter);
       }
@@ -69,7 +70,10 @@ public final class UnsatisfiableReplication implements ClusterRule {
     }
   }
 
-  /** Returns whether another branch of the script creates the topic with a factor that fits. */
+  /**
+   * Returns whether another branch of the script creates the topic with a replication factor that
+   * does not exceed the number of brokers.
+   */
   private static boolean hasFallback(TopicCall call, ManifestModel bundle, int brokers) {
     return bundle.topicCalls().stream()
         .filter(other -> other.factor().orElse(0L) <= brokers && other.object() == call.object())

@@ -24,8 +24,8 @@ public final class ZooKeeperMode implements ClusterRule {
   private static void report(KafkaNode node, Reporter reporter) {
     NodeOption connect = node.declared().findExplicit("zookeeper.connect").orElseThrow();
     boolean isOver = node.release().has(Threshold.KRAFT_ONLY);
-    // The apache/kafka entrypoint always formats the disk, and formatting fails without
-    // process.roles.
+    // The apache/kafka image cannot run in ZooKeeper mode in any release, because its entrypoint
+    // always formats the disk, and formatting fails without process.roles.
     boolean isFormatted = node.image().isApache() && node.isStartedByImage();
     if (isOver || isFormatted) {
       reporter

@@ -7,9 +7,12 @@ import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.Workload;
 import java.util.Set;
 
-/** Checks that the server ID of Kafka's ZooKeeper is a number. */
+/** Checks that the server ID of the ZooKeeper that Kafka uses is a number. */
 final class ZooKeeperServerId {
-  /** The variables that the images of Confluent, Docker and Bitnami write to {@code myid}. */
+  /**
+   * The environment variables that the Confluent, Docker and Bitnami ZooKeeper images write to the
+   * {@code myid} file.
+   */
   private static final Set<String> VARIABLES =
       Set.of("ZOOKEEPER_SERVER_ID", "ZOO_MY_ID", "ZOO_SERVER_ID");
 

@@ -13,8 +13,8 @@ import io.github.kafkak3s.manifests.start.Placeholders;
 import java.util.Optional;
 
 /**
- * KK2111: reports an empty, malformed or well-known cluster id. Kafka 3.7 and later accept any text
- * as a cluster id.
+ * KK2111: reports a cluster id that is empty, malformed or publicly known. Kafka 3.7 and later
+ * accept any text as a cluster id.
  */
 public final class ClusterIdInvalid implements NodeRule {
   @Override

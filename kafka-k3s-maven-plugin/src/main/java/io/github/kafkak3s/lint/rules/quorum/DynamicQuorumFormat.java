@@ -196,8 +196,8 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   /**
-   * Reports a quorum without voters ({@code voters=[]}), which results if no controller is
-   * formatted as a voter.
+   * Reports a quorum without voters ({@code voters=[]}), which occurs if no controller is formatted
+   * as a voter.
    */
   private static void checkQuorumHasVoters(
       ManifestModel bundle, KafkaCluster cluster, Reporter reporter) {
@@ -240,8 +240,8 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   /**
-   * Returns whether the apache/kafka entrypoint formats a controller's disk. It passes no voter
-   * flag (KafkaDockerWrapper, 3.9 to 4.4).
+   * Returns whether the apache/kafka entrypoint formats a controller's disk. That entrypoint passes
+   * no flag that defines the initial voters (see {@code KafkaDockerWrapper} in Kafka 3.9 to 4.4).
    */
   private static boolean isFormattedByApacheImage(KafkaNode node) {
     return node.format().by() == By.IMAGE

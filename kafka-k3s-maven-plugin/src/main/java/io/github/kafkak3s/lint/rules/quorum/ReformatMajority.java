@@ -43,7 +43,10 @@ public final class ReformatMajority implements ClusterRule {
     }
   }
 
-  /** Returns the line of the format policy that allows a node's pod to be reformatted. */
+  /**
+   * Returns the source location of the line in {@code format.policy} that allows a Kafka node's
+   * disk to be reformatted.
+   */
   private static Optional<Place> findReformatPolicyLine(KafkaNode node) {
     for (ConfigFile file : node.files()) {
       if (file.key().equals(POLICY)) {

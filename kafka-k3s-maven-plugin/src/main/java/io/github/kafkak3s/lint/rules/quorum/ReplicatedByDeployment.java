@@ -48,8 +48,8 @@ public final class ReplicatedByDeployment implements WorkloadRule {
   }
 
   /**
-   * Returns whether the single pod has no persistent volume, so that the old and new process share
-   * a node id but not a disk.
+   * Returns whether a Deployment has a single pod without a persistent volume. During an update,
+   * its old and new pods then share a node id but not a disk.
    */
   private static boolean startsEmpty(Workload workload, List<KafkaNode> nodes) {
     boolean isKnown = nodes.stream().noneMatch(node -> node.logDirectories().isEmpty());

@@ -94,7 +94,10 @@ public final class VotersMismatch implements ClusterRule {
     }
   }
 
-  /** Reports a broker for which no host in {@code controller.quorum.bootstrap.servers} exists. */
+  /**
+   * Reports a broker if none of the hosts in its {@code controller.quorum.bootstrap.servers}
+   * exists.
+   */
   private static void checkBootstrapServers(
       KafkaNode broker, KafkaCluster cluster, Reporter reporter) {
     Optional<NodeOption> option = broker.declared().findExplicit(SERVERS);
@@ -191,8 +194,8 @@ public final class VotersMismatch implements ClusterRule {
   }
 
   /**
-   * Returns whether every controller is listed and a majority of the entries point to the right
-   * controller.
+   * Returns whether the voter list includes every controller, and a majority of its entries point
+   * to the right controller.
    */
   private static boolean hasMajority(Voters voters, KafkaCluster cluster, ManifestModel bundle) {
     Map<Integer, KafkaNode> controllers = controllersById(cluster);
@@ -271,8 +274,8 @@ public final class VotersMismatch implements ClusterRule {
                         + (cluster.isSingleNode() ? ", or write localhost for the host" : "")
                     : cluster.isSingleNode()
                         ? "write localhost for the host"
-                        // Do not suggest opening the port on an external Service: its clients could
-                        // change the quorum.
+                        // Do not suggest opening the port on an external Service, because external
+                        // clients could then change the quorum.
                         : "write the host of the controller's pod: "
                             + podHostNameOf(voter, cluster, reporter.bundle()));
         return;

@@ -23,17 +23,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A bootstrap server in a client's configuration, recognized by the key that precedes it, such as
- * {@code KAFKA_BOOTSTRAP_SERVERS}, {@code --bootstrap-server} or {@code bootstrap.servers}.
+ * A bootstrap server in a client's configuration. It is recognized by the key that precedes it,
+ * such as {@code KAFKA_BOOTSTRAP_SERVERS}, {@code --bootstrap-server} or {@code bootstrap.servers}.
  *
  * @param scheme the prefix before {@code ://}, or an empty string if there is none
- * @param host the host
- * @param port the port
  * @param use how the client uses the address
  * @param node the YAML scalar that contains the address
  * @param line the 1-based line number within that scalar
- * @param literal the whole value if the client receives it without a shell or parser that removes
- *     quotes; otherwise an empty string
+ * @param literal the whole value of the setting if the client receives it verbatim, or an empty
+ *     string if a shell or parser may first remove quotes from it
  */
 public record BrokerAddress(
     String scheme, String host, int port, Use use, YamlScalar node, int line, String literal) {
@@ -119,8 +117,8 @@ public record BrokerAddress(
   }
 
   /**
-   * Returns whether a bootstrap server variable gets its value from the given source, such as
-   * {@code secretKeyRef}. Such a variable overrides config files.
+   * Returns whether an environment variable for the bootstrap servers gets its value from the given
+   * field, such as {@code secretKeyRef}. Such a variable takes precedence over config files.
    */
   private static boolean hasBootstrapVariableFrom(Workload client, String source) {
     for (Container container : client.allContainers()) {
@@ -135,8 +133,8 @@ public record BrokerAddress(
   }
 
   /**
-   * Returns whether a container uses kubectl, and so may connect from another pod or through a
-   * forwarded port.
+   * Returns whether a container uses kubectl. Such a container may connect to Kafka from another
+   * pod or through a forwarded port.
    */
   private static boolean usesKubectl(Container container) {
     return container.image().text().contains("kubectl")
@@ -168,7 +166,6 @@ public record BrokerAddress(
     return lists.values();
   }
 
-  /** Returns the source location of the address. */
   Place place() {
     return node.placeOfLine(line);
   }
@@ -245,8 +242,8 @@ public record BrokerAddress(
   }
 
   /**
-   * Returns whether the value after a key reaches the client unchanged: it is a whole variable or
-   * argument, or a value in a properties file.
+   * Returns whether the value that follows a key reaches the client unchanged. This is the case for
+   * a whole environment variable or argument, and for a value in a properties file.
    */
   private static boolean isLiteral(String before, YamlScalar node, String line, Matcher key) {
     if (node.pointer().endsWith(".properties")) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Checks whether the bootstrap server hosts of clients resolve to brokers.
  *
- * @param bundle a complete bundle
+ * @param bundle a bundle whose objects are all known
  * @param mayHaveMoreServices whether an operator may create additional Services
  */
 record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
@@ -31,7 +31,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
 
   private record Fault(Severity severity, String what, String help) {}
 
-  /** A way of writing bootstrap servers that Kafka's clients reject. */
+  /** A syntax error in a bootstrap servers value that Kafka's clients reject. */
   private enum Misspelling {
     QUOTES("[\"'].*", "quotes", "remove the quotes: only a shell would strip them"),
     COMMENT(".*\\s#.*", "a comment", "move the comment to a line of its own"),
@@ -229,8 +229,8 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
   }
 
   /**
-   * Returns whether Kafka uses a port. This filters out MQTT and Celery brokers, whose settings
-   * have similar names.
+   * Returns whether Kafka uses the given port. The port distinguishes Kafka from MQTT and Celery
+   * brokers, whose settings have similar names.
    */
   private boolean isBrokerPort(int port) {
     return bundle.firstNodes().stream()
@@ -240,7 +240,10 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
                 .anyMatch(each -> each.port() == port));
   }
 
-  /** Returns whether no broker or proxy can be listening on localhost in the client's pods. */
+  /**
+   * Returns whether it is certain that no broker or proxy listens on localhost in the client's
+   * pods.
+   */
   private boolean hasNoLocalBroker(Workload client) {
     boolean hasSidecar = client.initContainers().stream()
         .anyMatch(container -> container.node().textAt("restartPolicy").equals("Always"));

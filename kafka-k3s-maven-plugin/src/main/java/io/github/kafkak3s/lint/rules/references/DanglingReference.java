@@ -158,9 +158,9 @@ public final class DanglingReference implements LintRule {
   }
 
   /**
-   * Returns whether a reference is probably a typo for an object in the bundle. In a generated
-   * bundle, a missing object is always treated as a typo, because the generator creates every
-   * object that kafka.yaml does not declare as external.
+   * Returns whether a reference is probably a misspelled name of an object in the bundle. In a
+   * generated bundle, a missing object is always treated as a typo, because the generator creates
+   * every object that kafka.yaml does not declare as external.
    */
   private static boolean isMisspelt(Reference reference, ManifestModel bundle) {
     List<String> names =

@@ -81,8 +81,9 @@ public final class DuplicateListKey implements LintRule {
   }
 
   /**
-   * Reports list items that have the same key as an earlier item. {@code keys} lists the key
-   * fields, separated by spaces.
+   * Reports list items that have the same merge key as an earlier item.
+   *
+   * @param keys the names of the fields that form the merge key, separated by spaces
    */
   private static void check(
       String what, List<YamlNode> items, String keys, Effect effect, Reporter reporter) {

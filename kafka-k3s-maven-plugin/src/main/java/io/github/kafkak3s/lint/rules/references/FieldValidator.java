@@ -24,8 +24,8 @@ import java.util.Optional;
  * Validates the field values of an object against the API server's constraints.
  *
  * @param object the object to validate
- * @param syntax receives each string that has invalid syntax, with the error
- * @param faults receives all other errors
+ * @param syntax the callback for strings that have invalid syntax
+ * @param faults the callback for all other errors
  */
 record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
   /** Receives strings that have invalid syntax. */
@@ -48,7 +48,8 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
    */
   void check(List<TypedValue> values) {
     for (TypedValue value : values) {
-      // The API server ignores the status in a manifest: only controllers write it.
+      // Skip the status, because the API server ignores it in a manifest. Only Kubernetes
+      // controllers write it.
       if (value.node() instanceof YamlMap map && !map.pointer().startsWith("/status")) {
         check(value, map, FieldValues.of(value.type()));
       } else if (value.isEmptyItem() && FieldValues.of(value.type()).requiresAnyField()) {

@@ -19,8 +19,8 @@ final class ManifestValues {
   private ManifestValues() {}
 
   /**
-   * Returns the type error as a message fragment to follow the value. Returns empty if the value is
-   * valid or null.
+   * Describes the type error of a value, as a message fragment that follows the value itself.
+   * Returns empty if the value is valid or null.
    */
   static Optional<String> findTypeError(String name, YamlNode node, Shape shape) {
     if (node instanceof YamlScalar scalar && (scalar.isNull() || isVariable(scalar))) {

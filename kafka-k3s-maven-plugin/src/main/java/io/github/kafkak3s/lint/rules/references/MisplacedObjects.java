@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds objects that are probably in the wrong namespace: no workload in the object's namespace
- * uses the object, but a workload in another namespace refers to its name. A same-named object of
- * another environment is not misplaced, because that environment uses it. The index is built on
- * first use.
+ * Finds objects that are probably in the wrong namespace. An object is misplaced if no workload in
+ * its own namespace uses it, but a workload in another namespace refers to its name. An object with
+ * the same name in another environment is not misplaced, because that environment uses it. The
+ * index of misplaced objects is built on first use.
  */
 final class MisplacedObjects {
   private final ManifestModel bundle;
@@ -45,7 +45,8 @@ final class MisplacedObjects {
     for (K8sObject object : bundle.set().objects()) {
       String key = indexKey(object.kind(), object.name());
       Set<String> namespaces = needed.getOrDefault(key, Set.of());
-      // An object or workload without a namespace may end up in any namespace.
+      // Treat a missing namespace as a match, because an object or workload without a namespace may
+      // be deployed to any namespace.
       boolean isNeeded = namespaces.contains(object.namespace())
           || namespaces.contains("")
           || object.namespace().isEmpty() && !namespaces.isEmpty();

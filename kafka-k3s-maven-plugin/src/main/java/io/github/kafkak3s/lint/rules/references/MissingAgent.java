@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reports a {@code -javaagent} jar that does not exist, which prevents the JVM from starting. It is
- * usually the JMX exporter.
+ * Reports a {@code -javaagent} jar that does not exist, which prevents the JVM from starting. The
+ * missing agent is usually the JMX exporter.
  */
 record MissingAgent(KafkaNode node, Reporter reporter) {
   private static final List<String> VARIABLES = List.of(
@@ -44,8 +44,8 @@ record MissingAgent(KafkaNode node, Reporter reporter) {
   }
 
   /**
-   * Returns whether a jar is known to be missing. Images from other registries are excluded,
-   * because they may extend a public image with any file.
+   * Returns whether a jar is known to be missing. Returns false for images from registries other
+   * than Docker Hub, because they may add any file to a public image.
    */
   private boolean isAbsent(String path) {
     return !node.image().mayContainJar(path)

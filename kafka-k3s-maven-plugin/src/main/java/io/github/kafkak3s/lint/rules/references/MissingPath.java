@@ -175,7 +175,7 @@ public final class MissingPath implements LintRule {
                 : hint);
   }
 
-  /** Reports a file that neither a mount nor a script nor a supported image provides. */
+  /** Reports a file that is not provided by a mount, a script or a supported image. */
   private static void checkFileExists(KafkaNode node, String path, Place place, Reporter reporter) {
     if (!node.image().isKnown()
         || !isPath(path)
@@ -195,7 +195,6 @@ public final class MissingPath implements LintRule {
         .help(hint.isEmpty() ? "mount the volume that contains it, or correct the path" : hint);
   }
 
-  /** Returns whether a path is in a system directory, where any image may have files. */
   private static boolean isSystemPath(String path) {
     return path.indexOf('/', 1) < 0 || SYSTEM_DIRECTORIES.stream().anyMatch(path::startsWith);
   }
@@ -286,8 +285,8 @@ public final class MissingPath implements LintRule {
     Optional<YamlMap> volume = node.workload().volume(mount.volume());
     boolean isOfKeys = volume.isPresent()
         && (volume.get().at("configMap") != null || volume.get().at("secret") != null);
-    // True if the volume holds only files that an init container copied, and Kafka's config file is
-    // not one of those files.
+    // The content is also known if the volume holds only files that an init container copied, and
+    // Kafka's config file is not among them.
     boolean isOfCopies = mount.readOnly()
         && node.start().configPath().equals(Optional.of(path))
         && node.started().propertiesFileText().isEmpty()

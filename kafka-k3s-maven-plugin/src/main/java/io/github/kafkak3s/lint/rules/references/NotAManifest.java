@@ -27,8 +27,9 @@ public final class NotAManifest implements LintRule {
         List<String> absent =
             REQUIRED.stream().filter(field -> stray.textAt(field).isEmpty()).toList();
         String fields = String.join(" and ", absent);
-        // The directory may also contain YAML files of other programs that are never passed to
-        // kubectl apply. Report an error only if the document appears to be intended as a manifest.
+        // Report an error only if the document appears to be intended as a manifest, because the
+        // directory may also contain YAML files of other programs that are never passed to kubectl
+        // apply.
         boolean isMeant = isListed
             || absent.size() < REQUIRED.size()
             || stray.at("metadata") != null

@@ -29,7 +29,10 @@ public final class NotUnderstood implements LintRule {
   private static final Set<String> FLUX_POINTING =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
-  /** Reports the unchecked parts. A finding is a warning if an entire broker goes unchecked. */
+  /**
+   * Reports the parts of the bundle that cannot be checked. A finding is a warning if an entire
+   * broker cannot be checked.
+   */
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     Map<String, Map<String, K8sObject>> unseen = new LinkedHashMap<>();

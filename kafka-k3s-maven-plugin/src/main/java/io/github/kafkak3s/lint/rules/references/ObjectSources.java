@@ -13,9 +13,10 @@ final class ObjectSources {
   private ObjectSources() {}
 
   /**
-   * Returns the possible names of objects that are created outside the manifests. These are all
-   * strings in custom resources (such as SealedSecret, ExternalSecret and Certificate), plus the
-   * names of replicated objects and of generated objects with unknown content.
+   * Returns the possible names of objects that are created outside the manifests. The result
+   * includes every string in a custom resource (such as a SealedSecret, ExternalSecret or
+   * Certificate). It also includes the names of objects that are copied between namespaces, and of
+   * generated objects whose content is unknown.
    */
   static Set<String> possibleNames(ManifestModel bundle) {
     Set<String> texts = new HashSet<>();
@@ -36,7 +37,7 @@ final class ObjectSources {
   static boolean mayCreatePods(Reporter reporter) {
     for (K8sObject object : reporter.bundle().set().objects()) {
       String group = object.group();
-      // ScaledJob is the only KEDA kind that creates pods.
+      // Ignore KEDA objects other than ScaledJob, which is the only KEDA kind that creates pods.
       boolean isScaling = group.equals("keda.sh") && !object.is("ScaledJob");
       if (!ApiGroups.isBuiltIn(group) && !ApiGroups.makesNoPods(group) && !isScaling) {
         return true;

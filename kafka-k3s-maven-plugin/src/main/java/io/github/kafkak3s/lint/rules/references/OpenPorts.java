@@ -20,7 +20,7 @@ public final class OpenPorts {
       "(?i)advertised.listeners$|quorum.voters$|bootstrap.servers$|zookeeper.connect$");
 
   /**
-   * Matches a script's assignment of a property or variable that holds advertised or remote
+   * Matches a script's assignment to a property or variable that holds advertised or remote
    * addresses.
    */
   private static final Pattern ASSIGNMENTS = Pattern.compile(
@@ -48,15 +48,17 @@ public final class OpenPorts {
     return !neverOpens(bundle.nodesOf(workload), port);
   }
 
-  /** Returns whether the list is not empty and none of its Kafka nodes opens the port. */
+  /**
+   * Returns whether none of the given Kafka nodes opens the port. Returns false for an empty list.
+   */
   static boolean neverOpens(List<KafkaNode> nodes, int port) {
     return !nodes.isEmpty() && nodes.stream().allMatch(node -> neverOpens(node, port));
   }
 
   /**
-   * Returns whether a port is certainly not opened by Kafka, a Java agent or a sidecar. This
-   * requires that no property, variable or command mentions the port number. Mentions in addresses
-   * that Kafka connects to or advertises do not count.
+   * Returns whether it is certain that neither Kafka, a Java agent nor a sidecar opens a port. This
+   * requires that no property, variable or command mentions the port number, except in addresses
+   * that Kafka connects to or advertises.
    */
   public static boolean neverOpens(KafkaNode node, int port) {
     if (!node.declared().complete()
@@ -96,7 +98,7 @@ public final class OpenPorts {
     return true;
   }
 
-  /** Returns the names and ports of a node's listeners for a message. */
+  /** Formats the names and ports of a node's listeners for use in a message. */
   public static String describeListenerPorts(KafkaNode node) {
     return node.listeners().stream()
         .map(each -> each.name() + " " + each.bind().port())

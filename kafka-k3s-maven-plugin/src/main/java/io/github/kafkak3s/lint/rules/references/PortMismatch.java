@@ -197,8 +197,8 @@ public final class PortMismatch implements LintRule {
   }
 
   /**
-   * Returns a Kafka node behind a host name if the name resolves directly to pods and none of them
-   * opens the port.
+   * Returns one of the Kafka nodes that a host name resolves to, if none of them opens the port.
+   * Applies only to names that resolve directly to pods.
    */
   private static Optional<KafkaNode> findNodeWithClosedPort(
       ManifestModel bundle, ResolvedHost host, int port) {
@@ -296,7 +296,7 @@ public final class PortMismatch implements LintRule {
     }
   }
 
-  /** Returns whether none of the pods opens a port. */
+  /** Returns whether the given port is closed in all pods of the workloads. */
   private static boolean isClosed(ManifestModel bundle, List<Workload> workloads, String target) {
     for (Workload workload : workloads) {
       boolean mayOpen = Ports.parsePort(target) == 0

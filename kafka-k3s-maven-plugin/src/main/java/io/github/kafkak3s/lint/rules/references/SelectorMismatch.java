@@ -113,8 +113,8 @@ public final class SelectorMismatch implements LintRule {
     List<Workload> near = inReach.stream()
         .filter(each -> hasRelatedName(each, object, selector) || hasSimilarLabel(each, selector))
         .toList();
-    // Workloads of one Helm release share labels, so use the port and the name to choose between
-    // them.
+    // Workloads of one Helm release share labels, so use the Service's port and the workload's name
+    // to choose between them.
     return near.isEmpty()
         ? Optional.empty()
         : inReach.stream()

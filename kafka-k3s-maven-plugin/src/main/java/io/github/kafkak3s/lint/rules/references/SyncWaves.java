@@ -70,7 +70,7 @@ record SyncWaves(ManifestModel bundle, Reporter reporter) {
     }
   }
 
-  /** Returns the objects without which the pods of a workload do not become ready or complete. */
+  /** Returns the objects that a workload's pods need in order to become ready or to complete. */
   private Set<K8sObject> dependencies(Workload workload) {
     Set<K8sObject> needed = new LinkedHashSet<>();
     String namespace = workload.object().namespace();

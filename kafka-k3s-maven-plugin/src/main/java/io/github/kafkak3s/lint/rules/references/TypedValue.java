@@ -16,9 +16,10 @@ import java.util.Optional;
  * A YAML value together with its type in the Kubernetes OpenAPI schema.
  *
  * @param name the name of the field or enclosing list, or an empty string for the object itself
- * @param node the value
- * @param type the declared type
- * @param place the source location of the value's key, or of its dash if it is a list item
+ * @param node the YAML value
+ * @param type the type that the schema declares
+ * @param place the source location of the value's key, or of the leading dash if the value is a
+ *     list item
  */
 record TypedValue(String name, YamlNode node, Type type, Place place) {
   private static final String METADATA = "metadata";

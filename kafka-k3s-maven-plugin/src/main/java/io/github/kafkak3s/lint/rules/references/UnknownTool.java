@@ -29,7 +29,10 @@ record UnknownTool(String name, String nameInImage, Place place) {
   static final String WITHOUT_JAVA =
       "use apache/kafka for it: this image has neither Java nor Kafka's scripts";
 
-  /** Matches a script that sets {@code PATH} or falls back to another tool name. */
+  /**
+   * Matches a script that sets {@code PATH}, or that uses {@code ||} to fall back to another tool
+   * name.
+   */
   private static final Pattern PATH_OR_FALLBACK = Pattern.compile("PATH=|\\|\\|[^\n]*kafka-");
 
   /**

@@ -54,7 +54,10 @@ public final class UnusedObject implements LintRule {
     }
   }
 
-  /** Reports unused volumes, unless a mount has a misspelled volume name, which KK1002 reports. */
+  /**
+   * Reports unused volumes. Reports nothing if a mount has a misspelled volume name, because KK1002
+   * reports that mistake.
+   */
   private static void checkUnusedVolumes(Workload workload, Reporter reporter) {
     if (!Mounts.findUndeclaredMounts(workload).isEmpty()) {
       return;
@@ -84,7 +87,9 @@ public final class UnusedObject implements LintRule {
     }
   }
 
-  /** Returns whether a program such as Grafana finds a ConfigMap by its label. */
+  /**
+   * Returns whether a ConfigMap has a label through which a program such as Grafana discovers it.
+   */
   private static boolean isFoundByLabel(K8sObject configMap) {
     return configMap.labels().keySet().stream()
         .anyMatch(label -> label.contains("dashboard") || label.contains("grafana"));

@@ -73,8 +73,9 @@ public final class WrongManifestType implements LintRule {
   }
 
   /**
-   * Returns help text for a value of the wrong type. For a scalar in a string field, the text
-   * suggests quotes, because such a scalar is invalid only if YAML parses it as another type.
+   * Returns help text for a value of the wrong type. For a scalar in a string field, the help
+   * suggests quoting the value, because such a scalar is invalid only if YAML parses it as another
+   * type.
    */
   private static String helpText(YamlNode node, ApiFields.Shape shape) {
     boolean needsString = shape == ApiFields.Shape.TEXT || shape == ApiFields.Shape.BYTES;

@@ -34,7 +34,8 @@ public final class GuaranteeBroken implements LintRule {
   }
 
   private static void check(Guarantee guarantee, Proof proof, Reporter reporter) {
-    // If no failure has to be tolerated, the failure domain is irrelevant.
+    // If the guarantee requires tolerating zero failures, the failure domain is irrelevant, so use
+    // pod failures.
     Failure failure = guarantee.failures() == 0
         ? Failure.POD
         : guarantee.domain() == Domain.NODE ? Failure.NODE : Failure.ZONE;

@@ -44,8 +44,8 @@ public final class InternalTopicMinIsr implements ClusterRule {
 
   private static void report(
       Reporter reporter, ReplicaCounts counts, boolean isOffsets, int brokers) {
-    // With one replica on several brokers, the real problem is the replication factor rather than
-    // the minimum ISR. KK3503 reports most of these topics.
+    // If a cluster of several brokers uses a single replica, the real problem is the replication
+    // factor rather than the minimum ISR. KK3503 reports most such topics.
     boolean isShort = counts.replicas() == 1 && brokers > 1;
     Reporter.FindingBuilder report = reporter
         .at(

@@ -59,8 +59,8 @@ public final class MinIsrOnlyOnBrokers implements ClusterRule {
         .related(fact.keyPlace(), "the brokers' value")
         .consequence(describeConsequence(option))
         .help("set " + option + " to the same value on controllers and brokers");
-    // Do not mark a differing replication factor as latent: topics may already get a single
-    // replica, as in KK3503.
+    // A differing replication factor is not a latent problem, because topics may already be created
+    // with a single replica, as in KK3503.
     if (!option.equals(ReplicaCounts.DEFAULT_FACTOR) && !option.equals(TIERED)) {
       report.markLatent();
     }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 /**
  * The replication factor and minimum ISR of one kind of topic, as configured on one broker.
  *
- * @param topics the kind of topic, as shown in messages
+ * @param topics a description of the topics, for use in messages
  * @param factor the replication factor
- * @param minIsr the minimum number of in-sync replicas for acks=all
+ * @param minIsr the minimum number of in-sync replicas for {@code acks=all}
  */
 public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr) {
   static final String DEFAULT_FACTOR = "default.replication.factor";
@@ -66,7 +66,7 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
     return Long.parseLong(minIsr.value().orElseThrow().trim());
   }
 
-  /** Returns whether at least one of the two options is set explicitly. */
+  /** Returns whether the replication factor or the minimum ISR is set explicitly. */
   boolean isWritten() {
     return factor.isWritten() || minIsr.isWritten();
   }

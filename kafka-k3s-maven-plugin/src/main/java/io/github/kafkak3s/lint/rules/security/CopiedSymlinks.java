@@ -32,8 +32,9 @@ public final class CopiedSymlinks implements TemplateRule {
   }
 
   /**
-   * Returns whether a copy source is one of the symbolic links in a mounted volume. Returns false
-   * for the volume's root, because copying the whole volume also copies the link targets.
+   * Returns whether a source path of {@code cp} is one of the symbolic links in a mounted volume.
+   * Returns false for the volume's root, because copying the whole volume also copies the link
+   * targets.
    */
   private static boolean isLink(KafkaNode node, Mount mount, Word source) {
     String path = source.text().valueIfKnown().orElse("");

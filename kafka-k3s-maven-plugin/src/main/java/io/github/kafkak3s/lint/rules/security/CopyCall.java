@@ -10,7 +10,6 @@ import java.util.Set;
 /**
  * A parsed call to {@code cp}, {@code mv} or {@code install}.
  *
- * @param call the program call
  * @param flags the flags, as written
  * @param sources the paths to copy
  * @param target the destination path

@@ -9,8 +9,8 @@ import io.github.kafkak3s.manifests.objects.Workload;
 import io.github.kafkak3s.manifests.shell.Command;
 
 /**
- * KK8008: reports a glob on a volume that may be empty. The shell passes an unmatched pattern on
- * unchanged, and the command fails.
+ * KK8008: reports a glob on a volume that may be empty. If the pattern matches no file, the shell
+ * passes it to the command unchanged, and the command fails.
  */
 public final class GlobOnEmptyVolume implements TemplateRule {
   @Override
@@ -27,8 +27,8 @@ public final class GlobOnEmptyVolume implements TemplateRule {
   }
 
   /**
-   * Returns whether a mounted volume may be empty: a Secret, whose content is unknown, or an
-   * optional ConfigMap.
+   * Returns whether a mounted volume may be empty. This applies to a Secret, whose content is
+   * unknown, and to an optional ConfigMap.
    */
   private static boolean mayBeEmpty(Workload workload, Mount mount) {
     return SecretVolumes.isSecret(workload, mount.volume())

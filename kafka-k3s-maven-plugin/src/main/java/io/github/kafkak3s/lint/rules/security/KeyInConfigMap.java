@@ -74,7 +74,7 @@ public final class KeyInConfigMap implements LintRule {
         .help("move it to a Secret that is not committed in plain text, and mount the Secret");
   }
 
-  /** Returns the name of the ConfigMap that provides the file that a property refers to. */
+  /** Returns the name of the ConfigMap from which the file in a property's value is mounted. */
   private static Optional<String> findSourceConfigMap(KafkaNode node, NodeOption fact) {
     return fact.value()
         .map(String::trim)

@@ -38,8 +38,8 @@ public final class Lockout implements LintRule {
         && authorizer.get().value().orElse("").trim().equals(STANDARD)
         && deniesByDefault(node)) {
       for (PeerListener peer : PeerListener.of(node)) {
-        // A single broker has no followers to authorize, but it must still be authorized to
-        // register on the controller listener.
+        // Check the controller listener even for a single broker. That broker has no followers to
+        // authorize, but it must still be authorized to register with the controller.
         if (peer.listener().isController()) {
           String quorum = cluster.controllers().size() > 1 ? "the quorum never forms, and " : "";
           check(peer, authorizer.get(), quorum + "no broker can register", reporter);

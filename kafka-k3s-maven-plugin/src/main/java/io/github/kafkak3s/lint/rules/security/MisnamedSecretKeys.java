@@ -33,8 +33,9 @@ public final class MisnamedSecretKeys implements LintRule {
   }
 
   /**
-   * Returns whether a key's name suggests a PEM file. A {@code .key} name counts only if it has a
-   * matching certificate or starts with "tls" or "ssl".
+   * Returns whether the name of a Secret key suggests a PEM file. A name that ends with {@code
+   * .key} counts only if the Secret has a certificate with the same base name, or if the name
+   * starts with "tls" or "ssl".
    */
   private static boolean isNamedLikePem(String key, List<String> keys) {
     String name = key.toLowerCase(Locale.ROOT);

@@ -19,7 +19,8 @@ import java.util.Set;
 
 /**
  * KK8009: reports pod templates that violate the Pod Security Standards. The finding is an error if
- * the Namespace enforces the standard; otherwise it is a warning and applies only to Kafka pods.
+ * the Namespace enforces the standard. Otherwise it is a warning and is reported only for Kafka
+ * pods.
  */
 public final class NoSecurityContext implements LintRule {
   private static final long USER = 1000;

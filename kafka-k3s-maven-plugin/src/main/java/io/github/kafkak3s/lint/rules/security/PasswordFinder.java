@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds passwords in text: {@code password=…} in properties files, JAAS configurations and command
- * lines, and {@code user_<name>=…} in the login modules of Kafka and ZooKeeper. Comments are
- * skipped.
+ * Finds passwords in text. Recognizes {@code password=…} in properties files, JAAS configurations
+ * and command lines, and {@code user_<name>=…} in the login modules of Kafka and ZooKeeper.
+ * Comments are skipped.
  */
 final class PasswordFinder {
   private static final String WORD = "password";
@@ -20,8 +20,9 @@ final class PasswordFinder {
       Pattern.compile("(?<![\\p{L}\\p{N}_.@-])([\\p{L}\\p{N}_.@-]++) *=");
 
   /**
-   * Matches a comment in a script, YAML, properties, INI, JAAS or XML file, as group 1. Quoted text
-   * is matched too, so that comment signs inside it are skipped.
+   * Matches a comment in a script or in a YAML, properties, INI, JAAS or XML file, and captures it
+   * as group 1. Quoted text is matched too, so that comment characters inside quotes are not
+   * mistaken for comments.
    */
   private static final Pattern COMMENT = Pattern.compile("\"[^\"\n]*+\"|'[^'\n]*+'"
       + "|((?m:^)[ \t]*+[!;].*|(?<!\\S)(?<!= )(?:#|//).*"
@@ -61,7 +62,7 @@ final class PasswordFinder {
     return found;
   }
 
-  /** Removes comments, and keeps their line breaks. */
+  /** Removes comments but keeps their line breaks, so that line numbers do not change. */
   private static String withoutComments(String text) {
     return COMMENT
         .matcher(text)

@@ -17,10 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A listener for other Kafka nodes: a controller listener or the inter-broker listener.
- *
- * @param node the node
- * @param listener the listener
+ * A listener that other Kafka nodes connect to, which is either a controller listener or the
+ * inter-broker listener.
  */
 record PeerListener(KafkaNode node, NodeListener listener) {
   /**
@@ -35,8 +33,8 @@ record PeerListener(KafkaNode node, NodeListener listener) {
   }
 
   /**
-   * Returns the property that sets the SASL mechanism between peers, if it is set and its value is
-   * known.
+   * Returns the property that sets the SASL mechanism with which other Kafka nodes connect, if it
+   * is set and its value is known.
    */
   Optional<NodeOption> mechanism() {
     return node.declared()
@@ -48,8 +46,9 @@ record PeerListener(KafkaNode node, NodeListener listener) {
   }
 
   /**
-   * Returns a peer's principal, such as {@code User:kafka}. Returns empty if it depends on
-   * Kerberos, an unknown file or a certificate outside the bundle.
+   * Returns the principal as which other Kafka nodes authenticate on this listener, such as {@code
+   * User:kafka}. Returns empty if the principal depends on Kerberos, an unknown file or a
+   * certificate outside the bundle.
    */
   Optional<String> principal(ManifestModel bundle) {
     if (listener.protocol().isPresent() && !listener.isSasl() && !requestsClientCertificates()) {
@@ -66,8 +65,9 @@ record PeerListener(KafkaNode node, NodeListener listener) {
   }
 
   /**
-   * Returns whether the principal of a peer is the distinguished name of its certificate,
-   * {@code User:CN=kafka,O=example}, which always contains an equals sign.
+   * Returns whether the principal of a connecting Kafka node is the distinguished name of its
+   * certificate, such as {@code User:CN=kafka,O=example}. Such a principal always contains an
+   * equals sign.
    */
   boolean isDistinguishedName() {
     String rules = "ssl.principal.mapping.rules";

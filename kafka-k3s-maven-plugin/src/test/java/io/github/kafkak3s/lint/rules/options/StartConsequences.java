@@ -386,8 +386,8 @@ public class StartConsequences {
           .with(
               "listeners", nodes.listener("PLAINTEXT", 1) + "," + nodes.listener("CONTROLLER", 1));
       BareNode.ProcessResult ended = nodes.createNode(1, twin).start().awaitExit();
-      // The broker locks the directory only after the controller has written to its log. Which
-      // process fails as a result varies between runs.
+      // Check only for a failure, because it varies between runs which process fails. The broker
+      // locks the directory only after the controller has written to its log.
       assertTrue(ended.exit() != 0, ended::toString);
       String said = ended.output() + first.log();
       assertTrue(

@@ -86,8 +86,8 @@ public class QuorumConsequences {
       assertContains(
           "UnknownTopicOrPartition", nodes.startClient(1, 2).expectFailure("reach", "orders"));
       old.configure(nodes.combinedNodeConfig(0, 0, 1, 2)).start();
-      // Either a new controller exits because its log conflicts with the old node's log, or the old
-      // node truncates its log.
+      // Two outcomes are possible. Either a new controller exits because its log conflicts with the
+      // old node's log, or the old node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
       second.awaitLogOf(fault, "Replayed initial RegisterBrokerRecord for broker 0");
       if (second.log().contains(fault)) {
@@ -186,7 +186,8 @@ public class QuorumConsequences {
       int leader = client.partitions("orders").get(0).leader();
       controller.kill();
       assertContains("TimeoutException", client.expectFailure("create-as", "others", "1", "1"));
-      // An idempotent producer would block, because producer IDs come from the controller.
+      // Disable idempotence, because an idempotent producer would block while it waits for a
+      // producer ID from the controller.
       client.setConfigs("enable.idempotence=false");
       assertEquals(5, client.produce("orders", 5));
       brokers.get(1 - leader).kill();
@@ -298,7 +299,8 @@ public class QuorumConsequences {
         emptied.loseDisk().format().start();
       }
       all.get(1).awaitPort(BareNodes.CLIENT_PORT);
-      // Each election raises the epoch, until it exceeds the surviving node's epoch.
+      // Restart the emptied nodes to force elections. Each election raises their leader epoch,
+      // until it exceeds the surviving node's epoch.
       for (int restart = 0; restart < 2; restart++) {
         for (BareNode emptied : all.subList(1, 3)) {
           emptied.kill();

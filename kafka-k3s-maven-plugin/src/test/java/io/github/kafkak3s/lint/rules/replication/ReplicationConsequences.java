@@ -334,7 +334,8 @@ public class ReplicationConsequences {
   @Reproduces("KK3509")
   void withoutRacksSomeReplicasShareAZone(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
-      // Brokers 1 and 2 represent one zone, but have no broker.rack.
+      // Assume that brokers 1 and 2 share a zone. Without broker.rack, Kafka puts both replicas of
+      // some partition on them.
       assertTrue(
           createTopicAndGetPlacement(nodes, "", "", "").contains(Set.of(1, 2)),
           "no partition on 1 and 2 alone");
@@ -350,7 +351,10 @@ public class ReplicationConsequences {
     }
   }
 
-  /** Returns the placement of 12 two-replica partitions on three brokers with the given racks. */
+  /**
+   * Creates a topic with 12 partitions and two replicas on three brokers with the given racks, and
+   * returns the brokers of each partition.
+   */
   private static List<Set<Integer>> createTopicAndGetPlacement(BareNodes nodes, String... racks)
       throws Exception {
     List<BareNode> all = new ArrayList<>();
