@@ -10,10 +10,11 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Plans one complete move, not only its first batch, on ten brokers in three racks, and prints the
- * CPU time. It plans once, so the time includes JIT warm-up, as in the provisioner.
+ * Measures the CPU time needed to plan all batches of one move on ten brokers in three racks. It
+ * plans only once, so the time includes JIT warm-up, as it does in the provisioner.
  *
- * <p>Arguments: {@code add} or {@code drain}, the number of partitions, the partitions per topic.
+ * <p>The arguments are {@code add} or {@code drain}, the total number of partitions, and the number
+ * of partitions per topic.
  */
 public final class PlannerBenchmark {
   private static final int BROKERS = 10;

@@ -95,7 +95,7 @@ final class Admission {
     admission.put(
         "resource", Map.of("group", request.get("group"), "resource", request.get("resource")));
     admission.put("options", request.getOrDefault("options", Map.of()));
-    // The API server omits empty fields.
+    // Set these fields only if they are not empty, because the API server omits empty fields.
     Map.of("sub", "subResource", "namespace", "namespace", "objectName", "name")
         .forEach((from, to) -> {
           if (!"".equals(request.getOrDefault(from, ""))) {

@@ -35,7 +35,8 @@ public final class Model {
   int[] marker, epoch, voted, length, log;
   // In-memory state, indexed by voter.
   int[] role, votes;
-  int[][] match; // for each leader, the known log end offset of each follower
+  // For each leader, the last known log end offset of each follower.
+  int[][] match;
   // State of a waiting init container: the first leader seen, with its epoch and end offset; the
   // voters that have fetched since; and the voters seen empty in the first and second round.
   int[] seen, seenEpoch, seenEnd, fetched, first, second;
@@ -167,7 +168,8 @@ public final class Model {
       Model m = copy();
       m.clear(w);
       m.role[w] = FOLLOWER;
-      for (int j = 0; j < n; j++) { // Its process has ended, so half-finished checks restart.
+      // The init container has exited, so the other voters restart any half-finished check of it.
+      for (int j = 0; j < n; j++) {
         if (newCluster.equals("double")
             && (m.first[j] >> w & 1) == 1
             && (m.second[j] >> w & 1) == 0) {
@@ -354,7 +356,8 @@ public final class Model {
     }
     m.role[j] = FOLLOWER;
     m.votes[j] = 0;
-    m.voted[j] = FOLLOWS; // Kafka persists the leader and grants no vote in that epoch.
+    // Kafka persists the leader's id and grants no more votes in this epoch.
+    m.voted[j] = FOLLOWS;
     int same = common(log[i], length[i], log[j], length[j]);
     m.log[j] = cut(log[j], same);
     m.length[j] = same;
@@ -472,7 +475,7 @@ public final class Model {
 
   long fingerprint(long[] best, long[] scratch) {
     boolean isFirst = true;
-    long[] keys = new long[n]; // independent of node numbering
+    long[] keys = new long[n]; // Sort keys that do not depend on node numbering.
     for (int i = 0; i < n; i++) {
       long vote = voted[i] == 0 || voted[i] == FOLLOWS ? voted[i] : voted[i] == i + 1 ? 1 : 2;
       keys[i] = role[i]

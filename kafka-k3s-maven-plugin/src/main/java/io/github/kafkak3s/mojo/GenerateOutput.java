@@ -27,8 +27,8 @@ import org.apache.maven.plugin.logging.Log;
  */
 record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges changes) {
   /**
-   * The IDs of the rules that report the removal of Kafka nodes. The admission policy checks that
-   * the user has accepted such a removal.
+   * The IDs of the rules that report the removal of Kafka nodes. The cluster's admission policy
+   * rejects such a removal unless the user has accepted it.
    */
   private static final List<String> REMOVALS = List.of("KK9504", "KK9505");
 
@@ -107,8 +107,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns advice on breaking changes for a cluster that has not been deployed yet, which is
-   * common in new projects.
+   * Returns a hint that explains how to get past a breaking-change error if the cluster was never
+   * deployed, as is common in new projects. Returns an empty string if there is no such error.
    */
   String undeployedClusterHint(Findings transitions) {
     String output = step.outputName() + "/";
@@ -127,9 +127,10 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns advice for when the user accepts a node removal but the change does not remove any
-   * nodes. If the API server rejected an already committed removal, it must be accepted relative to
-   * the previous commit. Returns empty if there is no admission policy.
+   * Returns a warning for a user who accepts a node removal although the current change removes no
+   * nodes. This happens if the removal is already committed and the API server has rejected it. The
+   * warning explains how to accept the removal again, starting from the previous commit. Returns
+   * empty if the bundle has no admission policy.
    */
   Optional<String> unusedAcceptWarning(Set<String> accepted) {
     String rules = REMOVALS.stream().filter(accepted::contains).collect(Collectors.joining(","));
@@ -142,8 +143,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Prints the manual steps. The steps of a rejected change are omitted because its findings
-   * include them.
+   * Prints the manual steps that the change requires. If the change was rejected, omits the
+   * error-level steps, because the findings already describe them.
    */
   void printSteps(boolean isWritten) {
     Log log = step.log();
@@ -188,8 +189,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
   }
 
   /**
-   * Returns the heading of the manual steps. If nothing was written, it warns not to perform them
-   * yet.
+   * Returns the heading for the list of manual steps. If no manifests were written, the heading
+   * tells the user not to perform the steps yet.
    */
   static String manualStepsHeading(String directory, boolean isWritten) {
     return isWritten

@@ -18,9 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.maven.project.MavenProject;
 
-/** Fills the Argo CD and Flux page with the user's repository and clusters. */
+/** Adapts the manual page about Argo CD and Flux to the user's Git repository and clusters. */
 record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
-  /** The file name of the page. */
   static final String NAME = "gitops.md";
 
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
@@ -86,7 +85,8 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
     if (encrypted.isEmpty()) {
       return "";
     }
-    // SOPS writes unused key types as [], so a line break after the colon means the type is used.
+    // SOPS writes an unused key type as "age: []", so a line break right after the colon means that
+    // the key type is in use.
     String key = Stream.of("age", "pgp")
         .filter(kind -> encrypted.stream().anyMatch(text -> text.contains(" " + kind + ":\n")))
         .findFirst()

@@ -15,23 +15,27 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Downloads the Kafka releases that {@code start}, {@code run} and {@code rehearse} need into the
- * local repository, so that these goals work with {@code mvn -o}. Covers every environment of
- * kafka.yaml in every module, or a directory of manifests. Use {@code dependency:go-offline} for
- * the dependencies of other plugins.
+ * Downloads the Kafka releases that the {@code start}, {@code run} and {@code rehearse} goals need
+ * into the local Maven repository, so that those goals work offline ({@code mvn -o}). By default,
+ * the goal downloads the release for every environment in every module's kafka.yaml. To download
+ * the dependencies of other plugins, use {@code dependency:go-offline}.
  */
 @Mojo(name = "go-offline", requiresProject = false, threadSafe = true)
 public final class GoOfflineMojo extends AbstractGoalMojo {
   @Inject
   private RepositorySystem repositorySystem;
 
-  /** A manifest file or a directory of manifests to use instead of kafka.yaml. */
+  /**
+   * A manifest file or a directory of manifests. If this is set, the goal downloads the Kafka
+   * releases that these manifests use, and does not read kafka.yaml.
+   */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
   /**
-   * The file that describes the clusters, relative to the project. Default: {@code kafka.yaml}. A
-   * project without the default file is skipped, but a file that is set explicitly must exist.
+   * The path of the cluster definition file, relative to the project directory. If you set this
+   * parameter, the file must exist. Defaults to {@code kafka.yaml}; modules that have no kafka.yaml
+   * are skipped.
    */
   @Parameter(property = "kafka-k3s.file")
   private File file;

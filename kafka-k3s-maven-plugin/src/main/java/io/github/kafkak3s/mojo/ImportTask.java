@@ -32,7 +32,7 @@ final class ImportTask {
   private final Path file;
   private final OptionCatalogues catalogues = new OptionCatalogues();
 
-  /** Creates a task for a kafka.yaml that does not exist yet. */
+  /** Creates a task that imports manifests into a new kafka.yaml at the given path. */
   ImportTask(Log log, ProjectPaths paths, Path file) {
     this.log = log;
     this.paths = paths;
@@ -64,7 +64,6 @@ final class ImportTask {
    */
   record ReadResult(List<ForeignCluster> clusters, List<Finding> errors) {}
 
-  /** Reads the manifests at or below a directory. */
   ReadResult read(Path manifests) {
     Findings faults = new Findings();
     List<ManifestSet> directories =
@@ -124,7 +123,6 @@ final class ImportTask {
         + (isByName ? "-Dkafka-k3s.name:" : "-Dkafka-k3s.manifests:") + all);
   }
 
-  /** Returns the kafka.yaml content for the given cluster. */
   String generateKafkaYaml(ForeignCluster cluster, Path manifests) {
     String how = cluster.reusesDisks()
         ? ": it reuses the disks of that cluster; follow docs/taking-over-disks.md. For a new"

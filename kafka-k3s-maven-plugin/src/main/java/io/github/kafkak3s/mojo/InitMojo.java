@@ -19,31 +19,32 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Creates a kafka.yaml: either a commented starter file with a random cluster id, or an import of
- * existing manifests. Also writes the JSON Schema that editors use for completion and validation,
- * and prints the POM configuration to add. Never overwrites files. Does not require a Maven
- * project.
+ * Creates a kafka.yaml file. By default, this is a commented starter file with a random cluster ID;
+ * set the {@code manifests} parameter to import an existing cluster instead. The goal also writes a
+ * JSON Schema for completion and validation in your editor, and prints the plugin configuration to
+ * add to your POM. It never overwrites a file and does not require a Maven project.
  */
 @Mojo(name = "init", requiresProject = false, aggregator = true, threadSafe = true)
 public final class InitMojo extends AbstractGoalMojo {
-  /** The file to write, relative to the project. */
+  /** The path of the file to create, relative to the project directory. */
   @Parameter(property = "kafka-k3s.file", defaultValue = KafkaYaml.NAME)
   private File file;
 
   /**
-   * The name of the cluster and its namespace, using lower-case letters, digits and hyphens.
-   * Default: the project's artifactId, or the directory name if there is no project, or
-   * {@code kafka} if that name is invalid. With {@code kafka-k3s.manifests}, selects the cluster to
-   * import if there are several, for example {@code prod/kafka}.
+   * The name of the new cluster, which is also used as its namespace. It may contain lower-case
+   * letters, digits and hyphens. Defaults to the project's artifactId or, without a project, to the
+   * directory name. If that default is not a valid name, the cluster is named {@code kafka}. When
+   * you import manifests that contain several clusters, this parameter selects the cluster to
+   * import, for example {@code prod/kafka}.
    */
   @Parameter(property = "kafka-k3s.name")
   private String name;
 
   /**
-   * A manifest file or a directory of manifests to import. They can be hand-written, rendered
-   * ({@code helm template}) or exported ({@code kubectl get -o yaml}), or a Strimzi {@code Kafka}
-   * resource with its node pools, topics and users. Comments in kafka.yaml list the settings that
-   * were corrected or have no equivalent. Passwords and keys are never copied.
+   * A manifest file or a directory of manifests to import. You can import hand-written manifests,
+   * the output of {@code helm template} or {@code kubectl get -o yaml}, or a Strimzi {@code Kafka}
+   * resource with its node pools, topics and users. Settings that had to be corrected or could not
+   * be imported are listed in comments in the new kafka.yaml. Passwords and keys are never copied.
    */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
@@ -128,7 +129,7 @@ public final class InitMojo extends AbstractGoalMojo {
     String where = project.getFile() == null
         ? "a pom.xml (packaging pom will do)"
         : project.getFile().getName();
-    // Keep the XML on two lines; editors can reformat it.
+    // Print the XML on only two lines to keep the output short. The user's editor can reformat it.
     return """
         %s
         To check the manifests in every build, add this to <build><plugins> of %s:

@@ -63,11 +63,11 @@ record KafkaJarsResolver(
   /** The SLF4J version in the Kafka 3.9 distribution. */
   private static final String SLF4J_OF_3_9 = "1.7.36";
 
-  /** Matches the credentials in a URL. */
   private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)[^/@\\s]*@");
 
   KafkaJarsResolver {
-    // By default Maven ignores an unreadable POM, which would silently drop its dependencies.
+    // Make an unreadable POM an error. By default, Maven ignores such a POM and silently drops its
+    // dependencies.
     DefaultRepositorySystemSession strict = new DefaultRepositorySystemSession(session);
     strict.setArtifactDescriptorPolicy((of, request) -> ArtifactDescriptorPolicy.STRICT);
     session = strict;
@@ -122,11 +122,11 @@ record KafkaJarsResolver(
   }
 
   /**
-   * Resolves a release with its dependencies and the logging backend of its distribution, so that
-   * the bundle's logging configuration takes effect.
+   * Resolves a Kafka release, its dependencies, and the logging backend that ships with that
+   * release. The backend is needed for the bundle's logging configuration to take effect.
    *
-   * @throws MojoExecutionException if an artifact is unavailable; the message names it and suggests
-   *     a fix
+   * @throws MojoExecutionException if an artifact is unavailable; the message names the artifact
+   *     and suggests a fix
    */
   KafkaJars resolve(KafkaRelease release) throws MojoExecutionException {
     Artifact kafka = new DefaultArtifact("org.apache.kafka:kafka_2.13:" + release.version());

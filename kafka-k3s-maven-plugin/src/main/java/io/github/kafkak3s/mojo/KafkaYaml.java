@@ -29,8 +29,9 @@ final class KafkaYaml {
   }
 
   /**
-   * Reports that kafka.yaml is missing from the default path. Reports nothing if this module does
-   * not need the file, because a goal invoked at the root runs in all modules.
+   * Reports a missing kafka.yaml if the module has manifests that were generated from it, or if no
+   * module in the build has a kafka.yaml. Otherwise reports nothing, because a goal invoked at the
+   * root also runs in modules that do not use Kafka.
    *
    * @param outputName the output directory, relative to the project
    * @param hasBundles whether the output directory contains generated files

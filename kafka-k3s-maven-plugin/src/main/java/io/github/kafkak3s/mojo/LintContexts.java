@@ -140,16 +140,16 @@ final class LintContexts {
   }
 
   private static Set<String> ignoredInfos(KafkaSpec spec) {
-    // Ignore the info that any pod may connect to Kafka (KK8001), because docs/lint.md documents
-    // this. External listeners get a separate warning.
+    // Ignore KK8001 (any pod may connect to Kafka) at info level, because docs/lint.md documents
+    // this default. External listeners still get a warning.
     Set<String> ignoredInfos = new HashSet<>(Set.of("KK8001"));
     if (spec.find(KafkaSpec.IMAGE).isEmpty()) {
       ignoredInfos.add("KK9001");
     }
     if (spec.value(KafkaSpec.PATCHES).isEmpty()
         && spec.value(KafkaSpec.EXTRA_MANIFESTS).isEmpty()) {
-      // Without patches or extra manifests, the only image besides Kafka's is the metrics
-      // exporter's, which is pinned by version like the Kafka image.
+      // Ignore KK9002, because without patches or extra manifests the only other image is the
+      // metrics exporter, which is pinned by version like the Kafka image.
       ignoredInfos.add("KK9002");
     }
     return ignoredInfos;
@@ -184,7 +184,10 @@ final class LintContexts {
     };
   }
 
-  /** Returns the severity with the same name, or empty for {@code off} and {@code never}. */
+  /**
+   * Returns the severity that has the same name as an enum constant, or empty for {@code off} and
+   * {@code never}.
+   */
   private static Optional<Severity> toSeverity(Enum<?> said) {
     for (Severity severity : Severity.values()) {
       if (severity.name().equals(said.name())) {

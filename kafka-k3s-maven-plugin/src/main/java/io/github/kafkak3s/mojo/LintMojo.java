@@ -17,9 +17,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Checks the manifests compiled from kafka.yaml, or any directory of Kubernetes manifests. Fails if
- * it finds errors or if the committed manifests are out of date. Writes only reports. Does not
- * require a Maven project if {@code manifests} is set.
+ * Checks Kafka manifests for problems. By default, the goal checks the manifests compiled from
+ * kafka.yaml; set the {@code manifests} parameter to check any directory of Kubernetes manifests,
+ * even without a Maven project. The build fails if there are errors or if the committed manifests
+ * are out of date. By default, the only files that the goal writes are its reports.
  */
 @Mojo(
     name = "lint",
@@ -27,37 +28,41 @@ import org.apache.maven.plugins.annotations.Parameter;
     requiresProject = false,
     threadSafe = true)
 public final class LintMojo extends AbstractLintMojo {
-  /** Rewrites the baseline with all current findings. */
+  /**
+   * Saves all current findings to the baseline file, so that they no longer fail the build.
+   * Requires the {@code baseline} parameter.
+   */
   @Parameter(property = "kafka-k3s.updateBaseline", defaultValue = "false")
   private boolean updateBaseline;
 
   /**
-   * Before linting, fixes the findings in kafka.yaml that a single edit resolves. Removes
-   * suppressions and settings that have no effect, and corrects settings that have only one valid
-   * value. Prints each edit and leaves the rest of the file unchanged.
+   * Fixes simple problems in kafka.yaml before linting. The goal removes suppressions and settings
+   * that have no effect, and corrects settings that have only one valid value. It prints each edit
+   * and leaves the rest of the file unchanged.
    */
   @Parameter(property = "kafka-k3s.fix", defaultValue = "false")
   private boolean fix;
 
   /**
-   * Prints every finding in full, including infos, and the smallest sets of failures that stop each
-   * cluster. Otherwise infos are only counted, and most findings are shortened to one line if there
-   * are many.
+   * Prints every finding in full, including info-level findings, and lists the smallest
+   * combinations of failures that would cause an outage in each cluster. By default, info-level
+   * findings are only counted, and if there are many findings, most are shortened to one line.
    */
   @Parameter(property = "kafka-k3s.details", defaultValue = "false")
   private boolean details;
 
   /**
-   * Comma-separated report formats to write: {@code checkstyle}, {@code gitlab}, {@code json},
-   * {@code junit}, {@code sarif}, or {@code none}. Default: all formats.
+   * A comma-separated list of the report formats to write: {@code checkstyle}, {@code gitlab},
+   * {@code json}, {@code junit} or {@code sarif}. Set this to {@code none} to turn off reports.
+   * Defaults to all formats.
    */
   @Parameter(property = "kafka-k3s.formats")
   private Set<String> formats;
 
   /**
-   * The directory for reports. In a multi-module build, each module gets a subdirectory unless the
-   * directory is inside that module. Default: {@code kafka-k3s} in the project's build directory,
-   * or in {@code target} if there is no project.
+   * The directory to write the reports to. In a multi-module build, each module writes to its own
+   * subdirectory, unless the directory is already inside that module. Defaults to {@code kafka-k3s}
+   * in the build directory, usually {@code target/kafka-k3s}.
    */
   @Parameter(property = "kafka-k3s.reportDirectory")
   private File reportDirectory;

@@ -8,18 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parameters of {@code lint}.
+ * The parameters of the {@code lint} goal.
  *
- * @param hosts the Kubernetes nodes, if set
+ * @param hosts the Kubernetes nodes of the target cluster, if the user specified them
  * @param failOn the lowest severity that fails the build, if set; the inner value is empty for
  *     {@code never}
- * @param baseline the baseline file
- * @param updateBaseline whether to rewrite the baseline
- * @param formats the report formats to write
- * @param reports the report directory
- * @param subject the lint input, such as {@code manifests=k8s}; empty for the whole default
- *     kafka.yaml
- * @param details whether to print full details on the console
+ * @param subject a label for the linted input, such as {@code manifests=k8s}; empty when linting
+ *     all environments of the default kafka.yaml
+ * @param details whether to print every finding in full on the console
  */
 record LintOptions(
     Optional<List<KubernetesNode>> hosts,
@@ -31,8 +27,8 @@ record LintOptions(
     String subject,
     boolean details) {
   /**
-   * Returns all options as text. This method is explicit because the compiler-generated
-   * {@code toString} of a record takes too long to initialize for a cached lint run.
+   * Returns all options as text. This method is written by hand, because the default {@code
+   * toString} of a record is slow on first use and would delay a cached lint run.
    */
   @Override
   public String toString() {

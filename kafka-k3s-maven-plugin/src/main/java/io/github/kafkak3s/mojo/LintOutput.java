@@ -36,7 +36,6 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
         module.plugin().getVersion(), paths.prefix(), paths.checkoutPrefix(), options.subject());
   }
 
-  /** Writes the reports. */
   void write(LintReport report) throws MojoExecutionException {
     Tool tool = tool();
     List<ReportFormat> formats = options.formats();
@@ -51,7 +50,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   }
 
   /**
-   * Prints findings, and fails if the report is a failure.
+   * Prints findings to the console, and fails the build if the lint run has failed.
    *
    * @param report all findings
    * @param shown the findings to print
@@ -71,7 +70,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
         module.rerunCommand("lint", "details"));
     console.lines().forEach(line -> Console.print(log, line.severity(), line.text()));
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
-      // GitHub only recognizes commands on lines without a log prefix.
+      // Bypass Maven's logger, because GitHub recognizes workflow commands only on lines without a
+      // log prefix.
       GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);
     }
     Optional<String> explanation =
@@ -110,7 +110,8 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
   private void printProofs(List<Proof> proofs, String prefix, Log log) {
     Set<String> printed = new HashSet<>();
     for (Proof proof : proofs) {
-      // Prefix the directory, because clusters in different environments can share a name.
+      // Prefix each proof with its directory, because clusters in different environments can have
+      // the same name.
       boolean isAlone = proofs.size() == 1 && !FileNames.isKustomization(proof.file());
       int end = isAlone ? -1 : proof.file().lastIndexOf('/');
       String where = end < 0 ? "" : prefix + proof.file().substring(0, end) + ": ";

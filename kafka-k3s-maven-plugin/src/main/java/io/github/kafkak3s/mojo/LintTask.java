@@ -34,10 +34,10 @@ final class LintTask {
   private final BundleLint lint;
 
   /**
-   * Starts a lint run with all rules.
+   * Creates a lint run that uses all rules.
    *
-   * @param isRehearsal whether brokers are started afterwards; if so, only errors are printed and
-   *     no proofs are computed
+   * @param isRehearsal whether the run precedes a rehearsal; if so, only errors are printed and no
+   *     availability proofs are computed
    * @throws MojoFailureException if the baseline cannot be read
    */
   LintTask(BuildModule module, LintOptions options, boolean isRehearsal)
@@ -62,8 +62,8 @@ final class LintTask {
   }
 
   /**
-   * Returns this run's key in a shared baseline: the module's path relative to the baseline file,
-   * followed by the lint subject.
+   * Returns the key that identifies this lint run in a shared baseline file: the module's path
+   * relative to that file, followed by the label of the linted input.
    */
   private String baselineKey(Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
@@ -96,7 +96,7 @@ final class LintTask {
     finish(settings, paths.displayPath(directory), true);
   }
 
-  /** Reports why a kafka.yaml does not compile, and fails. */
+  /** Reports the compile errors in a kafka.yaml and fails the build. */
   void reportCompileErrors(CompileStep step, Findings said)
       throws MojoExecutionException, MojoFailureException {
     lint.add(said.sorted(), LintSettings.DEFAULT);

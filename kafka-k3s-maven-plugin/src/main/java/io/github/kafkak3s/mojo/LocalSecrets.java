@@ -25,10 +25,10 @@ import java.util.Optional;
  */
 record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAuthority committed) {
   /**
-   * Locates the Secrets of a bundle.
+   * Locates the local Secrets of a bundle. Returns empty if the cluster does not use TLS and
+   * therefore needs no Secrets.
    *
    * @param named the module's {@code secretsDirectory} parameter, or null for the default
-   * @return empty if the cluster has no TLS and therefore needs no Secrets
    */
   static Optional<LocalSecrets> of(
       CompileStep step, Compilation compilation, Bundle bundle, File named) {
@@ -41,7 +41,10 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
             CommittedAuthority.of(cluster, bundle, step.outputDirectory())));
   }
 
-  /** Resolves a kafka.yaml with the newest defaults, ignoring the committed manifests. */
+  /**
+   * Resolves a kafka.yaml to a cluster, using the plugin's current defaults and ignoring the
+   * committed manifests.
+   */
   static Optional<Cluster> cluster(KafkaFile source) {
     return ClusterResolver.resolve(
         source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
@@ -52,8 +55,8 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }
     ProjectPaths paths = module.paths();
-    // Plugin version 0.1.0 wrote a module's Secrets relative to the build root when invoked there.
-    // Keep using that directory if it is the only one that exists.
+    // When invoked at the build root, plugin version 0.1.0 resolved a module's Secrets directory
+    // against that root. Keep using the old directory if it exists and the new one does not.
     Path former = paths.root().resolve(paths.relativeToProject(named.toPath()));
     Path own = module.directoryIn(named).resolve(cluster.directory());
     Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
@@ -63,7 +66,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
   /**
    * Returns the Secrets directory.
    *
-   * @param isNew whether to create new Secrets even though a CA is committed
+   * @param isNew whether to create new Secrets even if a CA certificate is already committed
    */
   SecretDirectory directory(boolean isNew) {
     return new SecretDirectory(

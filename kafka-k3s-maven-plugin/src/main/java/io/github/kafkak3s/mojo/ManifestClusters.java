@@ -21,8 +21,8 @@ import java.util.Optional;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * The Kafka clusters found in a directory tree of manifests, plus details for reporting when there
- * are none.
+ * The result of searching a directory tree of manifests for Kafka clusters. It also records what
+ * else was found, for the error message if there is no cluster.
  */
 final class ManifestClusters {
   private static final int MAX_LINES = 10;
@@ -109,8 +109,8 @@ final class ManifestClusters {
   }
 
   /**
-   * Returns the error message for finding no cluster. It lists the workloads found and explains how
-   * Kafka pods are detected.
+   * Returns the error message to show if no cluster was found. The message lists the workloads that
+   * were found and explains how Kafka pods are detected.
    */
   String noClusterMessage() {
     if (files == 0) {

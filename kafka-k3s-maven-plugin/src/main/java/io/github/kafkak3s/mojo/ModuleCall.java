@@ -6,11 +6,12 @@ import java.util.List;
 import org.apache.maven.project.MavenProject;
 
 /**
- * One per-module invocation of a goal that was run from the command line. Maven runs a goal that
- * needs no project only once, with the top-level project's parameters. Each module, and each
- * kafka.yaml configured by an execution in its POM, needs its own invocation and parameters.
+ * The invocation of a command-line goal for one module and one kafka.yaml. If a goal does not
+ * require a project, Maven runs it only once, with the parameters of the top-level project. The
+ * plugin therefore invokes the goal itself for each module, and for each kafka.yaml that an
+ * execution in the module's POM configures.
  *
- * @param executionId the execution whose configuration applies
+ * @param executionId the id of the execution whose configuration applies
  */
 record ModuleCall(MavenProject project, String executionId) {
   private static final String FILE = "kafka-k3s.file";
@@ -27,8 +28,8 @@ record ModuleCall(MavenProject project, String executionId) {
                 || called.forProject(each).pom().hasExecution(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
-      // Fall back to a single invocation for the current project, which reports that the file does
-      // not exist.
+      // No module matches, so invoke the goal once for the current project. That invocation reports
+      // the missing file.
       return List.of(new ModuleCall(called.project(), id));
     }
     List<ModuleCall> calls = new ArrayList<>();
@@ -41,7 +42,10 @@ record ModuleCall(MavenProject project, String executionId) {
     return calls;
   }
 
-  /** Returns whether a module contains the file. An absolute path is not resolved per module. */
+  /**
+   * Returns whether a relative path exists in a module's directory. Always returns false for an
+   * absolute path.
+   */
   private static boolean containsFile(MavenProject module, String file) {
     return module.getBasedir() != null
         && !Path.of(file).isAbsolute()

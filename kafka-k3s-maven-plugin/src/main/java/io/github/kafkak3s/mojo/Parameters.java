@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 
 /**
- * Parses parameters that are declared as strings. They are strings because Maven's own conversion
- * errors name Java classes instead of the expected format.
+ * Parses goal parameters that are declared as strings. They are not declared with their real types,
+ * because Maven's conversion errors mention Java classes instead of the expected format.
  */
 final class Parameters {
   private Parameters() {}
@@ -61,7 +61,7 @@ final class Parameters {
     return text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= 65_535;
   }
 
-  /** Fails if any value is not among the known values. */
+  /** Fails if a parameter has a value that is not one of the allowed names. */
   static void checkNames(String name, Collection<String> values, Collection<String> known)
       throws MojoFailureException {
     for (String value : values) {

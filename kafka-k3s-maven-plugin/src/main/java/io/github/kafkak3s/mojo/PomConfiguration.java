@@ -26,7 +26,8 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   static final String CLI_EXECUTION_ID = "default-cli";
 
   /**
-   * The goals that keep manifests up to date. Each of their executions may have its own cluster.
+   * The goals that generate or check the committed manifests. Each execution of these goals may
+   * configure a different cluster.
    */
   private static final List<String> MANIFEST_GOALS = List.of("check", "generate", "lint");
 
@@ -69,9 +70,9 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /**
-   * Returns the execution ids to run for a command-line goal, one per kafka.yaml of the module. The
-   * command-line execution is left out if its kafka.yaml does not exist and other executions
-   * remain.
+   * Returns the ids of the executions to run for a command-line goal, one for each kafka.yaml in
+   * the module. Omits Maven's {@code default-cli} execution if its kafka.yaml does not exist and
+   * there are other executions to run.
    */
   List<String> executionsByCluster() {
     List<PluginExecution> keeping = plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
@@ -108,10 +109,9 @@ record PomConfiguration(MavenProject project, String pluginKey) {
   }
 
   /**
-   * Returns the output subdirectory of an execution, so that executions of a goal with different
-   * inputs do not overwrite each other's files. The subdirectory is named after the first execution
-   * in the POM that has the same input. Executions that share the input of the very first execution
-   * get an empty string.
+   * Returns the name of the subdirectory for an execution's output, so that executions with
+   * different inputs do not overwrite each other's files. The name is the id of the first execution
+   * in the POM that has the same input, or an empty string if that is the goal's first execution.
    */
   String executionSubdirectory(String goal, String executionId) {
     Map<List<String>, String> ids = new LinkedHashMap<>();
@@ -130,12 +130,14 @@ record PomConfiguration(MavenProject project, String pluginKey) {
         .toList();
   }
 
-  /** Returns the value that an execution configures for a parameter of any goal. */
+  /**
+   * Returns the value of a parameter in an execution's configuration, whichever goal the parameter
+   * belongs to.
+   */
   Optional<String> parameterValue(String executionId, String parameter) {
     return configuration(executionId).map(dom -> dom.getChild(parameter)).map(Xpp3Dom::getValue);
   }
 
-  /** Returns the output directory of an execution. */
   Path outputDirectoryOf(String executionId) {
     return resolvePathParameter(executionId, "outputDirectory", CompileStep.OUTPUT_DIRECTORY);
   }

@@ -20,16 +20,16 @@ record ProjectPaths(Path root, Path base) {
 
   /**
    * Returns the path from the build root to the project with a trailing slash, or an empty string
-   * if they are equal.
+   * for the top-level project.
    */
   String prefix() {
     return root.equals(base) ? "" : relativePath(root, base) + "/";
   }
 
   /**
-   * Returns the path from the Git checkout root to the project. The checkout root is the nearest
-   * directory that contains {@code .git}, which is a file in a worktree. Falls back to
-   * {@link #prefix} outside a checkout.
+   * Returns the path from the root of the Git checkout to the project. The root is the nearest
+   * directory that contains a {@code .git} directory or, in a worktree, a {@code .git} file.
+   * Outside a checkout, returns {@link #prefix}.
    */
   String checkoutPrefix() {
     for (Path each = base; each != null; each = each.getParent()) {
@@ -53,7 +53,10 @@ record ProjectPaths(Path root, Path base) {
     return relativePath(base, path);
   }
 
-  /** Returns a path relative to the build root, for the console. The root itself is {@code .}. */
+  /**
+   * Returns a path relative to the build root, for display on the console. Returns {@code .} for
+   * the root itself.
+   */
   String displayPath(Path path) {
     String shown = relativePath(root, path);
     return shown.isEmpty() ? "." : shown;

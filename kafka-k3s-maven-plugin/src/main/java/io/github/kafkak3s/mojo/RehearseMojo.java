@@ -18,12 +18,13 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Tests a cluster on real Kafka brokers before you push it. Starts the brokers locally from the
- * manifests compiled from kafka.yaml, or from any directory of manifests. Then runs a rolling
- * update and injects failures while clients produce and consume, and compares the results with the
- * availability proof. Fails if a guarantee does not hold. Does not require Docker, Kubernetes or
- * root. Takes minutes, so it has no default phase. Does not require a Maven project if
- * {@code manifests} is set.
+ * Tests your cluster configuration on real Kafka brokers before you deploy it. The goal starts the
+ * brokers on your machine, then performs a rolling update and injects failures while clients
+ * produce and consume records. It compares the results with the availability that the {@code lint}
+ * goal predicts, and fails the build if a guarantee is violated. By default, it tests the manifests
+ * compiled from kafka.yaml; set the {@code manifests} parameter to test any directory of manifests,
+ * even without a Maven project. You do not need Docker, Kubernetes or root access. A rehearsal
+ * takes several minutes, so the goal is not bound to a lifecycle phase by default.
  */
 @Mojo(name = "rehearse", requiresProject = false, threadSafe = true)
 public final class RehearseMojo extends AbstractLintMojo {
@@ -31,29 +32,32 @@ public final class RehearseMojo extends AbstractLintMojo {
   private RepositorySystem repositorySystem;
 
   /**
-   * Comma-separated rehearsal steps: {@code form}, {@code topics}, {@code roll}, {@code kill},
-   * {@code limits}, {@code verify}, {@code disks}. {@code form} always runs, and {@code topics}
-   * runs if any later step does. Default: all steps except {@code disks}.
+   * A comma-separated list of the steps to run: {@code form} (start the cluster), {@code topics}
+   * (create the topics), {@code roll} (perform a rolling update), {@code kill} (kill and restart
+   * pods), {@code limits} (stop as many pods as each guarantee allows, then one more), {@code
+   * verify} (read back all acknowledged records) and {@code disks} (wipe more disks than the
+   * cluster can tolerate losing). The {@code form} step always runs, and the {@code topics} step
+   * runs whenever a later step is selected. Defaults to all steps except {@code disks}.
    */
   @Parameter(property = "kafka-k3s.rehearse.drill")
   private String rehearseDrill;
 
   /**
-   * The heap size of each broker and controller, for example {@code 256m}. Default: a small profile
-   * that uses about 160 MB of memory per process.
+   * The JVM heap size of each broker and controller, for example {@code 256m}. By default, the heap
+   * is kept small, so that each process uses about 160 MB of memory.
    */
   @Parameter(property = "kafka-k3s.rehearse.heap")
   private String rehearseHeap;
 
-  /** The timeout for the rehearsal of one cluster, in seconds. */
+  /** The maximum time, in seconds, that the rehearsal of one cluster may take. */
   @Parameter(property = "kafka-k3s.rehearse.timeout", defaultValue = "600")
   private String rehearseTimeout;
 
   /**
-   * The directory for the report and the brokers' files. If there are several clusters, each gets a
-   * subdirectory. In a multi-module build, each module gets a subdirectory unless the directory is
-   * inside that module. Default: {@code kafka-k3s/rehearsal} in the project's build directory, or
-   * in {@code target} if there is no project.
+   * The directory to write the rehearsal report and the brokers' files to. If there are several
+   * clusters, each has its own subdirectory. In a multi-module build, so does each module, unless
+   * the directory is already inside that module. Defaults to {@code kafka-k3s/rehearsal} in the
+   * build directory, usually {@code target/kafka-k3s/rehearsal}.
    */
   @Parameter(property = "kafka-k3s.rehearse.directory")
   private File rehearseDirectory;
@@ -127,7 +131,7 @@ public final class RehearseMojo extends AbstractLintMojo {
     List<String> known = Arrays.stream(Step.values()).map(Step::word).toList();
     List<String> wanted =
         Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
-    // Splitting a lone comma gives an empty list, so validate the raw value.
+    // A value of only commas splits into an empty list, so validate the raw value in that case.
     Parameters.checkNames(
         "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
     return Arrays.stream(Step.values())

@@ -100,7 +100,7 @@ record RehearseTask(
     try (LocalCluster local = LocalCluster.prepare(each.bundle(), each.cluster(), kafka, brokers)) {
       rehearsal =
           RehearsalRun.run(each.bundle(), each.cluster(), local, settings, (line, isMilestone) -> {
-            // In batch mode only milestones are printed.
+            // In batch mode, print only milestones, to keep CI logs short.
             if (isMilestone || module.session().getRequest().isInteractiveMode()) {
               module.log().info(line);
             }

@@ -11,13 +11,11 @@ final class RepairCommand {
   private RepairCommand() {}
 
   /**
-   * Returns the command that runs a goal.
+   * Returns the Maven command that runs a goal.
    *
    * @param cwd the directory that Maven was started in
-   * @param project the project to run the goal for
-   * @param plugin this plugin; its full coordinates are used if the project does not declare it,
-   *     because Maven then cannot resolve the prefix
-   * @param goal the goal
+   * @param plugin this plugin; the command uses its full coordinates if the project does not
+   *     declare it, because Maven then cannot resolve the goal prefix
    * @param options the non-default parameters, keyed by property name
    */
   static String buildMavenCommand(
@@ -45,7 +43,8 @@ final class RepairCommand {
   /** Returns the argument for {@code -f}, or an empty string if Maven finds the POM without it. */
   private static String pomFileArgument(Path cwd, Path file) {
     Path directory = file.toAbsolutePath().normalize().getParent();
-    // Plugins such as flatten and shade substitute a derived POM file. Prefer the user's pom.xml.
+    // Plugins such as flatten and shade replace the project's POM with a generated file, so prefer
+    // the user's pom.xml if it exists.
     boolean ordinary = Files.isRegularFile(directory.resolve("pom.xml"));
     return ProjectPaths.relativePath(
         cwd, ordinary ? directory : directory.resolve(file.getFileName()));

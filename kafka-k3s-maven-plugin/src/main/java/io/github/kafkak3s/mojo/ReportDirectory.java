@@ -6,9 +6,9 @@ import java.util.List;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Resolves a user-configured report directory for a module. Several modules can receive the same
- * directory from the command line or a parent POM. Each then gets a subdirectory named after the
- * module, so that reports are not overwritten.
+ * Resolves a user-configured report directory for a module. If several modules inherit the same
+ * directory from the command line or a parent POM, each module uses its own subdirectory, so that
+ * they do not overwrite each other's reports.
  */
 final class ReportDirectory {
   private ReportDirectory() {}

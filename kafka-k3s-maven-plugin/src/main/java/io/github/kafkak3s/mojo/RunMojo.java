@@ -10,10 +10,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Mojo;
 
 /**
- * Runs the kafka.yaml cluster locally in the foreground until you press Enter or Ctrl-C. In a
- * multi-module build, uses the only module that has a kafka.yaml. Clients connect with
- * {@code target/kafka-k3s/run/client.properties}. All records are deleted afterwards. Does not
- * require a Maven project if kafka.yaml is in the current directory.
+ * Runs the cluster defined in kafka.yaml on your machine until you press Enter or Ctrl-C. To
+ * connect a client, use the settings in {@code target/kafka-k3s/run/client.properties}. All records
+ * are deleted when the cluster stops. In a multi-module build, the goal runs in the one module that
+ * has a kafka.yaml. It does not require a Maven project if kafka.yaml is in the current directory.
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
@@ -64,9 +64,9 @@ public final class RunMojo extends AbstractLocalMojo {
   }
 
   /**
-   * Returns the invocation for the only module that has a kafka.yaml and does not skip this goal,
-   * or empty if this instance is already configured for it. Maven runs this goal only once for the
-   * whole build.
+   * Returns the invocation for the one module that has a kafka.yaml and does not skip this goal.
+   * Maven runs this goal only once per build, so the goal may have to delegate to that module.
+   * Returns empty if no delegation is needed.
    */
   private Optional<ModuleCall> otherModule() throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();

@@ -20,7 +20,6 @@ import org.apache.maven.plugin.logging.Log;
  *
  * @param directory the bundle directory, as shown to the user
  * @param bundle the manifests that contain the cluster
- * @param cluster the cluster
  */
 record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster cluster) {
   /** Returns the clusters compiled from a kafka.yaml. */
@@ -46,7 +45,8 @@ record RunnableCluster(String directory, ManifestModel bundle, KafkaCluster clus
   }
 
   /**
-   * Returns the Kafka release to run. Logs a warning if the bundle's release is unknown or mixed.
+   * Returns the Kafka release to run. Logs a warning if the release is unknown or the bundle uses
+   * several releases.
    */
   KafkaRelease release(Log log) {
     KafkaRelease release = cluster.release();

@@ -21,12 +21,14 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Creates the Secrets that a cluster with {@code tls} needs and that must stay out of Git: the
- * broker certificate, and a password or certificate with a complete {@code client.properties} for
- * each user. Writes them as manifests that only you can read, and prints how to apply or seal them.
- * Never replaces a password or a key. With cert-manager, it copies the issuer's CA into the users'
- * Secrets, or writes a Certificate for each {@code mutual-tls} user. With {@code backup}, it
- * creates the password of the repository. Does not require a Maven project.
+ * Creates the Secrets for a cluster that uses TLS: the broker certificate and, for each user, a
+ * password or certificate and a ready-to-use {@code client.properties}. The Secrets are written to
+ * manifest files that only you can read and that you must not commit unencrypted. The goal prints
+ * the commands to apply or encrypt them, and never replaces an existing password or key. If the
+ * cluster uses cert-manager, the goal copies the issuer's CA certificate into the users' Secrets,
+ * or writes a Certificate resource for each user who authenticates with mutual TLS. If backups are
+ * configured, it also creates the password for the backup repository. It does not require a Maven
+ * project.
  */
 @Mojo(name = "secrets", requiresProject = false, threadSafe = true)
 public final class SecretsMojo extends AbstractClusterMojo {
@@ -34,23 +36,24 @@ public final class SecretsMojo extends AbstractClusterMojo {
       " needs no Secret from this goal: it has no users, and cert-manager issues its certificate";
 
   /**
-   * The directory for the Secrets. Each cluster or environment gets its own subdirectory. Default:
-   * {@code kafka-k3s/secrets} in the project's build directory, or in {@code target} if there is no
-   * project.
+   * The directory to write the Secrets to. Each cluster or environment has its own subdirectory.
+   * Defaults to {@code kafka-k3s/secrets} in the build directory, usually {@code
+   * target/kafka-k3s/secrets}.
    */
   @Parameter(property = "kafka-k3s.secretsDirectory")
   private File secretsDirectory;
 
   /**
-   * The directory that contains the committed manifests. The public certificate of a new CA is
-   * written there. Default: {@code deploy}.
+   * The directory that contains the committed manifests. When the goal creates a CA, it writes the
+   * CA's public certificate to this directory. Defaults to {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * Creates new Secrets and a new CA even if the committed files show that the cluster already has
-   * them. Clients and brokers with certificates from a different CA cannot connect.
+   * Creates new Secrets and a new CA, even if the committed files show that the cluster already has
+   * Secrets. Clients and brokers cannot connect to each other if their certificates come from
+   * different CAs.
    */
   @Parameter(property = "kafka-k3s.newSecrets", defaultValue = "false")
   private boolean newSecrets;
@@ -204,7 +207,8 @@ public final class SecretsMojo extends AbstractClusterMojo {
     UnaryOperator<String> file = name -> RepairCommand.quoteIfNeeded(shown + "/" + name + ".yaml");
     List<String> written = result.written().stream().map(file).toList();
     String all = String.join(" -f ", written);
-    // Create the CA first: if the cluster already has a CA, kubectl fails before creating the rest.
+    // Create the CA's Secret first. If the cluster already has a CA, kubectl then fails before it
+    // creates any other Secret.
     String authority = result
         .newAuthority()
         .map(name -> "kubectl create -f " + file.apply(name) + " && ")

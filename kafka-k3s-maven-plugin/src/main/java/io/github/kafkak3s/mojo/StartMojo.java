@@ -11,33 +11,37 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Starts the kafka.yaml cluster locally for this module's integration tests. The brokers have the
- * same node ids, settings and listeners as in production, but use small heaps and free ports. Tests
- * get the addresses from the system property {@code kafka-k3s.bootstrapServers} or from
- * {@code target/kafka-k3s/local/client.properties}. The brokers run until {@code stop}, until the
- * module fails, or until the build ends.
+ * Starts the cluster defined in kafka.yaml on your machine, for the module's integration tests. The
+ * brokers have the same node IDs, settings and listeners as in production, but use small heaps and
+ * listen on free ports. Tests can read the broker addresses from the system property {@code
+ * kafka-k3s.bootstrapServers} or from the file {@code target/kafka-k3s/local/client.properties}.
+ * The brokers are shut down by the {@code stop} goal, or when the module fails or the build ends.
  */
 @Mojo(name = "start", defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST, threadSafe = true)
 public final class StartMojo extends AbstractLocalMojo {
   /**
-   * The directory of the committed manifests, relative to the project. The brokers are started from
-   * kafka.yaml, not from these files.
+   * The directory that contains the committed manifests, relative to the project directory. The
+   * brokers are always started from the current kafka.yaml, even if these manifests are out of
+   * date.
    */
   @Parameter(property = "kafka-k3s.outputDirectory", defaultValue = CompileStep.OUTPUT_DIRECTORY)
   private File outputDirectory;
 
   /**
-   * Skips starting the brokers when tests are skipped. Has no effect if the module uses Failsafe
-   * 3.6.0 or later, which runs integration tests despite this flag.
+   * Skips this goal when you skip the tests with {@code -DskipTests}. This parameter is ignored if
+   * the module uses Failsafe 3.6.0 or later, because those versions still run the integration
+   * tests.
    */
   @Parameter(property = "skipTests", defaultValue = "false")
   private boolean skipTests;
 
-  /** Skips starting the brokers when Failsafe's integration tests are skipped. */
+  /** Skips this goal when you skip the integration tests with {@code -DskipITs}. */
   @Parameter(property = "skipITs", defaultValue = "false")
   private boolean skipITs;
 
-  /** Skips starting the brokers when compiling and running tests is skipped. */
+  /**
+   * Skips this goal when you skip compiling and running the tests with {@code -Dmaven.test.skip}.
+   */
   @Parameter(property = "maven.test.skip", defaultValue = "false")
   private boolean mavenTestSkip;
 

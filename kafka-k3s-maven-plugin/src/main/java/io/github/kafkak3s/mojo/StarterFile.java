@@ -16,8 +16,9 @@ final class StarterFile {
   private static final int MAX_NAME_LENGTH = 40;
 
   /**
-   * Names that are reserved for clusters (gitops) or node pools. The starter file uses one name for
-   * both.
+   * The names that the starter file cannot use. It gives the cluster and its node pool the same
+   * name, so this list has the reserved names of both: {@code gitops} for clusters, and the others
+   * for node pools.
    */
   static final List<String> RESERVED =
       List.of("gitops", "topics", "bootstrap", "config", "namespace");

@@ -25,49 +25,55 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Reports the health of the running cluster: pods, quorum, topics, partition moves, and drift from
- * the committed manifests. The root cause is listed first, with its fix. Uses {@code kubectl},
- * changes nothing, and never reads the content of Secrets. Does not require a Maven project.
+ * Reports the health of the running cluster, including its pods, controller quorum, topics and
+ * partition reassignments, and any drift from the committed manifests. If there are problems, the
+ * root cause is listed first, with advice on how to fix it. The goal queries the cluster with
+ * {@code kubectl}, makes no changes and never reads the contents of Secrets. It does not require a
+ * Maven project.
  */
 @Mojo(name = "status", requiresProject = false, threadSafe = true)
 public final class StatusMojo extends AbstractGoalMojo {
   /**
-   * The directory that contains the committed manifests, relative to the project. Default:
-   * {@code deploy}.
+   * The directory that contains the committed manifests, relative to the project directory.
+   * Defaults to {@code deploy}.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
-  /** A directory of other manifests to compare the cluster with, such as hand-written manifests. */
+  /**
+   * A directory of manifests to compare the cluster with, instead of the generated manifests. Use
+   * this parameter if your manifests are hand-written, for example.
+   */
   @Parameter(property = "kafka-k3s.manifests")
   private File manifests;
 
-  /** The environment of kafka.yaml to query, if there are several. */
+  /** The name of the environment to check. Required if kafka.yaml defines several environments. */
   @Parameter(property = "kafka-k3s.environment")
   private String environment;
 
-  /** The kubectl context to use. Default: the current context. */
+  /** The kubectl context to use. Defaults to the current context. */
   @Parameter(property = "kafka-k3s.context")
   private String context;
 
   /**
-   * A directory of saved kubectl output to read instead of querying a cluster. docs/status.md
-   * describes how to save it. If it has a {@code committed} subdirectory, that replaces the
-   * committed manifests.
+   * A directory of saved kubectl output to analyze instead of a live cluster. See docs/status.md
+   * for how to save the output. If the directory has a subdirectory named {@code committed}, the
+   * goal reads the committed manifests from there.
    */
   @Parameter(property = "kafka-k3s.status")
   private File status;
 
   /**
-   * The maximum time to wait for pods, topics and users to roll out and for partitions to move, in
-   * seconds. Default: no wait.
+   * The maximum time, in seconds, to wait for a rollout to finish before reporting the status. The
+   * goal waits until the pods, topics and users are up to date and partition reassignments are
+   * complete. By default, it does not wait.
    */
   @Parameter(property = "kafka-k3s.wait")
   private String wait;
 
   /**
-   * The lowest severity that fails the build: {@code error}, {@code warning}, {@code info} or
-   * {@code never}. A cluster that does not respond is an error. Default: {@code never}.
+   * The lowest problem severity that fails the build: {@code error}, {@code warning}, {@code info}
+   * or {@code never}. An unreachable cluster counts as an error. Defaults to {@code never}.
    */
   @Parameter(property = "kafka-k3s.failOn")
   private String failOn;
@@ -162,7 +168,10 @@ public final class StatusMojo extends AbstractGoalMojo {
     }
   }
 
-  /** Returns the bundle to query, or an empty list if this module has no manifests. */
+  /**
+   * Returns a list that contains the one bundle to compare the cluster with, or an empty list if
+   * this module has no manifests.
+   */
   private List<CommittedManifests> findCommittedManifests(Optional<Severity> lowest)
       throws MojoFailureException {
     Path saved = status == null ? null : status.toPath().resolve(SavedAnswers.COMMITTED);

@@ -5,10 +5,10 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/** Stops the brokers that {@code start} started in this module. */
+/** Stops the local brokers that were launched by the {@code start} goal in the same module. */
 @Mojo(name = "stop", defaultPhase = LifecyclePhase.POST_INTEGRATION_TEST, threadSafe = true)
 public final class StopMojo extends AbstractGoalMojo {
-  /** Skips the goals {@code start}, {@code stop} and {@code run}. */
+  /** Skips the {@code start}, {@code stop} and {@code run} goals. */
   @Parameter(property = "kafka-k3s.local.skip", defaultValue = "false")
   private boolean skipLocal;
 

@@ -9,10 +9,10 @@ import java.util.Properties;
 /**
  * Passes the broker addresses to a module's tests as properties.
  *
- * @param properties the project properties; session properties would be shared by all modules of a
- *     parallel build
- * @param cluster the name that distinguishes this cluster if the module has several; empty for the
- *     first cluster
+ * @param properties the project's properties; session properties are not used, because all modules
+ *     of a parallel build share them
+ * @param cluster a name that distinguishes this cluster from the module's other clusters; empty for
+ *     the first cluster
  */
 record TestProperties(Properties properties, String cluster) {
   /** The property with the bootstrap servers of the first cluster's first listener. */
@@ -22,8 +22,8 @@ record TestProperties(Properties properties, String cluster) {
   static final String ARG_LINE = "argLine";
 
   /**
-   * Returns the name of the property with the first listener's bootstrap servers. Append
-   * {@code .<listener>} for a specific listener.
+   * Returns the name of the property that holds the bootstrap servers of the first listener. The
+   * property for a specific listener has the suffix {@code .<listener>}.
    */
   String bootstrapServersPropertyName() {
     return prefix() + "bootstrapServers";

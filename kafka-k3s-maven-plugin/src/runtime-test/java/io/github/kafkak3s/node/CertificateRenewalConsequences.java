@@ -42,11 +42,19 @@ class CertificateRenewalConsequences {
 
   /** How nodes reload a renewed certificate, and how controllers authenticate to each other. */
   private enum Renewal {
-    /** Reload by altering a config on each broker; controllers use client certificates. */
+    /**
+     * The test triggers the reload by altering a config on each broker. Controllers use client
+     * certificates.
+     */
     ALTERED("SSL"),
-    /** Reload by altering a config on each broker; controllers use a password. */
+    /**
+     * The test triggers the reload by altering a config on each broker. Controllers use a password.
+     */
     ALTERED_WITH_PASSWORD("SASL_SSL"),
-    /** Reload through {@link RenewingSslEngineFactory}; controllers use client certificates. */
+    /**
+     * {@link RenewingSslEngineFactory} reloads the certificate. Controllers use client
+     * certificates.
+     */
     ENGINE_FACTORY("SSL");
 
     private final String controllerProtocol;
@@ -103,7 +111,10 @@ class CertificateRenewalConsequences {
         : options.with("listener.name.controller.ssl.client.auth", "required");
   }
 
-  /** Updates the files like the kubelet: writes a new directory, then repoints {@code ..data}. */
+  /**
+   * Updates the certificate files as the kubelet does: writes a new directory, then points the
+   * {@code ..data} symlink to it.
+   */
   private static BigInteger mount(BareNodes nodes, Identity identity, String version)
       throws IOException, GeneralSecurityException {
     Path volume = Files.createDirectories(nodes.root().resolve("volume"));
@@ -189,7 +200,8 @@ class CertificateRenewalConsequences {
     BigInteger serial = mount(lab, authority.issue(subject, names, List.of()), "second");
     for (int id : VOTERS) {
       if (renewal != Renewal.ENGINE_FACTORY) {
-        // Any config change triggers a reload, even one that sets the default value.
+        // Trigger a certificate reload. Any config change does that, even if it sets the default
+        // value.
         client.alterBroker(id, "background.threads", "10");
       }
       awaitPresented(nodes.get(id), serial);

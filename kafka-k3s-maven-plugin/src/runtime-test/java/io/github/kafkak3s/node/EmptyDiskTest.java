@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the format guard of three controllers without Kafka. Tests with real brokers are separate.
+ * Tests the format guard, {@link EmptyDisk}, with three controllers but without starting Kafka.
+ * Other tests cover real brokers.
  */
 class EmptyDiskTest {
   private static final int NODES = 3;
@@ -153,7 +154,7 @@ class EmptyDiskTest {
     }
     awaitLog(
         0, "cannot form a new cluster: all controllers have empty disks, but bootstrap is false.");
-    // The kubelet updates the file while the container runs.
+    // Change the policy file while the processes run, as the kubelet does when a ConfigMap changes.
     write("bootstrap=true");
     assertClusterForms();
   }
@@ -185,7 +186,10 @@ class EmptyDiskTest {
     assertClusterForms();
   }
 
-  /** Kafka nodes and other clients may send arbitrary bytes to the controller port. */
+  /**
+   * The format guard must tolerate arbitrary bytes, because Kafka nodes and other clients also
+   * connect to the controller port.
+   */
   @Test
   void ignoresIdleAndGarbageConnections() throws Exception {
     start(0);

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tests that the bundle's format script alone lets clusters form and controllers recover from disk
- * loss. Each test prints its timings.
+ * Tests that the bundle's format script is all that a cluster needs to form, and that a controller
+ * needs to recover from a disk loss. Each test prints its timings.
  */
 public class FormingConsequences {
   private static final List<String> THREE = List.of("kafka-0", "kafka-1", "kafka-2");
@@ -162,8 +162,8 @@ public class FormingConsequences {
   }
 
   /**
-   * Before it formats a new disk, a controller waits for the quorum leader to append a metadata
-   * record. An idle leader appends none until the test creates a topic.
+   * Before a controller formats a new disk, it waits for the quorum leader to append a metadata
+   * record. In this test the leader is idle, and appends nothing until a topic is created.
    */
   @Reproduces(
       value = {},
@@ -206,7 +206,10 @@ public class FormingConsequences {
     }
   }
 
-  /** Losing two disks requires manual approval. Losing all disks creates a new cluster. */
+  /**
+   * After two of three disks are lost, formatting requires manual approval. After all disks are
+   * lost, the controllers form a new cluster.
+   */
   @Reproduces(
       value = {},
       from = "4.1")

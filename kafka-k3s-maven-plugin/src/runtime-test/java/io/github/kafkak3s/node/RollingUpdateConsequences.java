@@ -61,10 +61,11 @@ class RollingUpdateConsequences {
   }
 
   /**
-   * Returns the smallest ISR size of any partition while a pod is down.
+   * Runs a rolling update and returns the smallest ISR size that any partition has while a pod is
+   * down.
    *
-   * @param waits whether the update waits for the lagging broker; if so, the throttle is lifted
-   *     after a minute, otherwise when the last pod is down
+   * @param waits whether the update waits for the lagging broker. If true, the replication throttle
+   *     is lifted after a minute. If false, it is lifted when the last pod goes down.
    */
   private static int smallestIsrDuringUpdate(
       String name, ManifestModel bundle, String release, boolean waits) throws Exception {

@@ -37,8 +37,8 @@ class RollingUpdateTest {
       cluster.throttle(1_000, "orders");
       LocalPod last = cluster.pod("kafka-2");
       last.kill();
-      // The throttle does not apply to in-sync replicas, and a killed replica stays in the ISR for
-      // a few seconds.
+      // Wait until the killed broker has left the ISR, which takes a few seconds, because the
+      // throttle does not apply to in-sync replicas.
       awaitInSync(client, Set.of(0, 1));
       cluster.loseDisk(last);
       String words = awaitProbeMessage(last);

@@ -40,7 +40,8 @@ public class GrowthConsequences {
       """;
 
   /**
-   * Returns a kafka.yaml with the given node count. Only a single node has {@code bootstrap: true}.
+   * Returns a kafka.yaml with the given number of Kafka nodes. It has {@code bootstrap: true} only
+   * if that number is 1.
    */
   public static String yaml(String release, int nodes) {
     return KAFKA_YAML.formatted(release, nodes == 1, nodes);
@@ -111,7 +112,8 @@ public class GrowthConsequences {
         }
         assertEquals("2", client.topicOptions(topic).get("min.insync.replicas").value(), topic);
       }
-      // The first replica is the preferred leader, so these counts must be balanced.
+      // Check that the preferred leaders, which are the first replica of each partition, are evenly
+      // spread over the brokers.
       assertTrue(
           Collections.max(firsts.values()) - Collections.min(firsts.values()) <= 2,
           firsts::toString);
@@ -187,7 +189,7 @@ public class GrowthConsequences {
     }
   }
 
-  /** Uses the command that {@code generate} prints, with a local address. */
+  /** Scales down with the command that {@code generate} prints, adapted to a local address. */
   @Reproduces(
       value = {},
       from = "4.1")

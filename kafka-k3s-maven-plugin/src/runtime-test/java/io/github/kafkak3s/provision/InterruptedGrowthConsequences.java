@@ -21,7 +21,7 @@ class InterruptedGrowthConsequences {
   private static final int OLD_RECORDS = 100_000;
   private static final String COPY_RATE = "leader.replication.throttled.rate";
 
-  /** An upper bound for a failover, in ms. */
+  /** The maximum time that a failover may take, in milliseconds. */
   private static final long MAX_FAILOVER = 20_000;
 
   @Reproduces(

@@ -19,7 +19,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.apache.kafka.common.TopicPartition;
 
-/** Invariants of the planner on random clusters. Every property also checks that it terminates. */
+/**
+ * Property-based tests of the planner's invariants on random clusters. Every test also checks that
+ * the planner terminates.
+ */
 class PlannerPropertiesTest {
   private static final String SEED = "20260101";
 

@@ -36,14 +36,14 @@ final class ProvisionCases {
       Path.of("target/classes/io/github/kafkak3s/provision/provision.jar");
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
 
-  /** The exit code for a desired state that has to be corrected. */
+  /** The exit code that indicates an error in the desired state, which the user must correct. */
   private static final int IMPOSSIBLE = 2;
 
   private final BareNodes nodes;
   private final Method program;
   private LabClient client;
 
-  /** The result of a run. */
+  /** The exit code and output of a provisioner run. */
   private record Ended(int exit, String output) {}
 
   private ProvisionCases(BareNodes nodes, Method program) {
@@ -154,7 +154,8 @@ final class ProvisionCases {
         run(0, "topic changed cleanup.policy=compact,delete retention.ms=2000000"));
     assertEquals(
         "DEFAULT_CONFIG", client.topicOptions("changed").get("segment.ms").source());
-    // Kafka returns each type of value as it was written, so a second run changes nothing.
+    // Kafka returns values of every type exactly as they were written, so the second run must
+    // change nothing.
     String all = "topic changed compression.type=zstd min.cleanable.dirty.ratio=0.25"
         + " preallocate=false retention.bytes=-1";
     run(0, all);
@@ -257,7 +258,7 @@ final class ProvisionCases {
     runUntil("waiting for brokers: ", state);
   }
 
-  /** Runs the program until it prints a text, then interrupts it. */
+  /** Runs the provisioner until it prints the given text, then interrupts it. */
   private String runUntil(String text, String... state) throws Exception {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Thread run = new Thread(() -> start(output, List.of(), state));
@@ -286,7 +287,7 @@ final class ProvisionCases {
   private Ended start(ByteArrayOutputStream output, List<String> options, String... state) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
-    // Kafka loads the classes named in its config from the context class loader.
+    // Set the context class loader, because Kafka uses it to load the classes named in its config.
     thread.setContextClassLoader(program.getDeclaringClass().getClassLoader());
     try (PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8)) {
       String[] arguments = Stream.concat(

@@ -40,8 +40,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * The provisioner moves replicas between four real brokers, the last of which has two disks. The
- * cases share the brokers and run in order.
+ * Test cases in which the provisioner moves replicas between four real brokers. The last broker has
+ * two disks. The cases share the brokers and run in order.
  */
 final class ProvisionMoveCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
@@ -341,7 +341,7 @@ final class ProvisionMoveCases {
       process.destroyForcibly().waitFor();
     }
 
-    /** Waits for an exit code, and returns the log. */
+    /** Waits for the process to exit with the expected code, and returns its log. */
     String awaitExit(int exit) throws Exception {
       boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       kill();

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Runs the provisioner against one Kafka release; {@link ProvisionConsequences} covers all. */
+/**
+ * Runs the provisioner against one Kafka release. {@link ProvisionConsequences} covers all
+ * releases.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "one loopback address per node")
 @Tag("slow")
 class ProvisionTest {

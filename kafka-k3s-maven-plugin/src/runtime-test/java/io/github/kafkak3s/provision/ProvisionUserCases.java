@@ -44,8 +44,8 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * The provisioner applies passwords, ACLs and quotas to a broker that runs a bundle with TLS and
- * authentication. The cases share the broker, but no users.
+ * Test cases in which the provisioner applies passwords, ACLs and quotas to a real broker with TLS
+ * and authentication. The cases share the broker, but each case uses its own users.
  */
 final class ProvisionUserCases {
   private static final String MAIN = "io.github.kafkak3s.provision.Provision";
@@ -69,7 +69,8 @@ final class ProvisionUserCases {
 
   /** Returns the cases for a Kafka release; the broker runs until the stream is closed. */
   static Stream<DynamicTest> casesFor(String release) throws Exception {
-    // Kafka's SCRAM client formats numbers in the default locale; brokers reject non-ASCII digits.
+    // Override the default locale, because Kafka's SCRAM client formats numbers with it and brokers
+    // reject non-ASCII digits.
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
     Path directory = CaseFiles.forkDirectory("provision-users").resolve(release);
@@ -198,7 +199,9 @@ final class ProvisionUserCases {
     assertEquals("TopicAuthorizationException", guest.write("billed", "one"));
   }
 
-  /** The user never has more access during the change than before or after it. */
+  /**
+   * While the ACLs change, the user must never have more access than before or after the change.
+   */
   private void changesDenials() throws Exception {
     declare("partner", "partner");
     String[] state = {
@@ -224,7 +227,10 @@ final class ProvisionUserCases {
         "TopicAuthorizationException", client("partner", "partner").read("placed", "theirs"));
   }
 
-  /** Bitnami's image creates users with both mechanisms; Kafka rejects deleting both at once. */
+  /**
+   * Bitnami's image creates users with both SCRAM mechanisms, and Kafka rejects a request that
+   * deletes both at once.
+   */
   private void deletesBothMechanisms() throws Exception {
     declare("both", "both");
     run(0, "user both");
@@ -262,7 +268,8 @@ final class ProvisionUserCases {
           try (Socket client = server.accept()) {
             client.getInputStream().read();
           } catch (IOException e) {
-            // The client has rejected the certificate, or the test is over.
+            // Ignore the error: either the client has rejected the certificate, as expected, or the
+            // test is over.
           }
         }
       });
@@ -388,7 +395,7 @@ final class ProvisionUserCases {
     assertEquals(List.of(DONE), run(0, state));
   }
 
-  /** No password appears in the output of a run or in a world-readable file. */
+  /** No password may appear in the provisioner's output or in a world-readable file. */
   private void leaksNoPassword() throws Exception {
     assertTrue(secrets.size() > 30);
     try (Stream<Path> files = Files.walk(directory)) {
@@ -488,7 +495,7 @@ final class ProvisionUserCases {
     return new Run(process, reader, output);
   }
 
-  /** A run of the program. */
+  /** A running provisioner process. */
   private record Run(Process process, Thread reader, Path output) {
     void awaitLine(String start) throws Exception {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
@@ -498,7 +505,10 @@ final class ProvisionUserCases {
       }
     }
 
-    /** Waits for an exit code, and returns the output without the Kafka client's log lines. */
+    /**
+     * Waits for the process to exit with the expected code, and returns its output without the
+     * Kafka client's log lines.
+     */
     List<String> awaitExit(int exit) throws Exception {
       assertTrue(process.waitFor(240, TimeUnit.SECONDS), () -> process + " still runs");
       reader.join();

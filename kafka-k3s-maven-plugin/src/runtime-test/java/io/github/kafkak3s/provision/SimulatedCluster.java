@@ -15,7 +15,10 @@ import org.apache.kafka.common.TopicPartition;
  * completes reassignments.
  */
 final class SimulatedCluster {
-  /** More batches than any test needs; reaching it means that the planner does not terminate. */
+  /**
+   * A limit that is higher than any test needs. Reaching it means that the planner does not
+   * terminate.
+   */
   private static final int MAX_BATCHES = 2_000;
 
   private final Map<Integer, String> racks = new HashMap<>();
@@ -29,7 +32,10 @@ final class SimulatedCluster {
     void verify(Plan plan);
   }
 
-  /** Adds running brokers with large disks and the ids 0, 1, …; a rack may be null. */
+  /**
+   * Creates a cluster with one running broker for each given rack, which may be null. The brokers
+   * have large disks and are numbered from 0.
+   */
   static SimulatedCluster withRacks(String... racks) {
     SimulatedCluster cluster = new SimulatedCluster();
     for (int id = 0; id < racks.length; id++) {
@@ -89,7 +95,10 @@ final class SimulatedCluster {
     return ids;
   }
 
-  /** Returns a partition after a reassignment: new replicas are in sync, others are as before. */
+  /**
+   * Returns a partition's state after a reassignment. New replicas are in sync, and existing
+   * replicas keep their state.
+   */
   static Partition afterReassignment(Partition partition, List<Integer> target) {
     List<Integer> inSync = new ArrayList<>(target);
     inSync.removeIf(id -> partition.replicas().contains(id) && !partition.isInSync(id));
@@ -100,7 +109,10 @@ final class SimulatedCluster {
     return settle(underfilled, List.of(state), plan -> {});
   }
 
-  /** Plans and applies batches until one is empty, and returns that last plan. */
+  /**
+   * Plans and applies batches until the planner returns a batch without moves, and returns that
+   * last plan.
+   */
   Plan settle(Set<Integer> underfilled, List<String> state, BatchCheck check) {
     PlacementGoals goals = new PlacementGoals(new DesiredState(state));
     for (int batch = 0; batch < MAX_BATCHES; batch++) {

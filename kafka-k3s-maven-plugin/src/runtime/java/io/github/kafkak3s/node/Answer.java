@@ -10,10 +10,10 @@ final class Answer {
     /** The metadata is lost, but another disk of the same Kafka node still holds records. */
     LOST("has lost its metadata"),
 
-    /** The disk is empty and has permission to be formatted. */
+    /** The disk is empty, and its controller has permission to format it. */
     PERMITTED("may format its disk"),
 
-    /** Kafka is running on the disk. */
+    /** The disk is formatted and Kafka is running. */
     RUNNING("runs"),
 
     UNKNOWN("does not answer");
@@ -29,6 +29,8 @@ final class Answer {
   private final String detail;
 
   /**
+   * Creates an answer.
+   *
    * @param detail the id of the process that answered or, for {@link Disk#UNKNOWN}, the connection
    *     error
    */

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The latest log message is also written, with a timestamp, to
  * {@code <java.io.tmpdir>/<directory name>.state}. The {@code status} goal reads that file, because
- * the message soon scrolls out of the log. A second line records the last change of the CA.
+ * the message soon scrolls out of the log. The file's second line records the last CA change.
  */
 final class CertificateFiles {
   private static final Logger LOG = LoggerFactory.getLogger(MountedCertificate.class);
@@ -45,7 +45,9 @@ final class CertificateFiles {
     this.options = options;
   }
 
-  /** Polls the files, so that the log and the state file stay current without new connections. */
+  /**
+   * Polls the files, so that the log and the state file stay up to date even if no client connects.
+   */
   private void watch() {
     latestValidCertificate();
     CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS).execute(this::watch);
@@ -68,7 +70,8 @@ final class CertificateFiles {
     try {
       List<String> now = read();
       if (!now.equals(texts)) {
-        // Read again: the kubelet may have replaced the files between two reads.
+        // Read the files again, because the kubelet may have replaced them partway through the
+        // first read.
         now = read();
         PemCertificate next = new PemCertificate(now.get(0), now.get(1), now.get(2));
         if (used != null) {

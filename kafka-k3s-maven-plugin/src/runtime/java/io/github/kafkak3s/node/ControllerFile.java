@@ -22,7 +22,7 @@ final class ControllerFile {
   private final String pod;
   private final Properties options = new Properties();
 
-  /** @param file the file {@code <pod>.properties} */
+  /** Reads a Kafka node's properties file, which must be named {@code <pod>.properties}. */
   ControllerFile(Path file) throws IOException {
     this.pod = file.getFileName().toString().replaceFirst("\\.properties$", "");
     try (Reader reader = Files.newBufferedReader(file)) {
@@ -67,7 +67,8 @@ final class ControllerFile {
       String address = voter.substring(voter.indexOf('@') + 1);
       controllers.put(podOf(address), address);
     }
-    // After a scale-up, the bootstrap servers include controllers that the static voter list lacks.
+    // Also add the bootstrap servers, because after a scale-up they include controllers that are
+    // not in the static voter list.
     for (String address : parseListProperty(SERVERS)) {
       controllers.put(podOf(address), address);
     }
@@ -82,8 +83,8 @@ final class ControllerFile {
   }
 
   /**
-   * Returns the config for formatting as a dynamic voter: bootstrap servers replace the static
-   * voter list.
+   * Returns the config for formatting a voter of a dynamic quorum. It has bootstrap servers instead
+   * of the static voter list.
    */
   Properties propertiesWithoutStaticVoters() {
     Properties others = new Properties();

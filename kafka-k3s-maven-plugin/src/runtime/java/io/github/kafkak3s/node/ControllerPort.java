@@ -30,7 +30,10 @@ final class ControllerPort {
   private static final int MAX_GREETING = 1_000;
   private static final int CONNECT_MILLIS = 3_000;
 
-  /** A long timeout, because Kafka can be slow to close a connection on a busy node. */
+  /**
+   * The read timeout. It is long because Kafka can be slow to close a connection on a busy
+   * Kubernetes node.
+   */
   private static final int READ_MILLIS = 15_000;
 
   private final Map<String, String> others;
@@ -40,7 +43,11 @@ final class ControllerPort {
     return thread;
   });
 
-  /** @param others the addresses of the other controllers, by pod name */
+  /**
+   * Creates a handshake endpoint.
+   *
+   * @param others the addresses of the other controllers, keyed by pod name
+   */
   ControllerPort(Map<String, String> others) {
     this.others = others;
   }

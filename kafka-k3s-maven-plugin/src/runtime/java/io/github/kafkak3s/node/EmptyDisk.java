@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The format guard: waits until a controller may format its empty disk.
+ * The format guard: waits until a controller may safely format its empty disk.
  *
- * <p>Two empty voters out of three would elect each other and erase the cluster. Formatting is
- * therefore allowed in only three cases:
+ * <p>If two of three voters formatted their disks, they could elect a leader between them and erase
+ * the cluster's metadata. Formatting is therefore allowed in only three cases:
  *
  * <ol>
  *   <li>All controllers have empty disks at the same time ({@link NewClusterCheck}).
@@ -28,8 +28,9 @@ import java.util.concurrent.TimeUnit;
  *   <li>An administrator has created the file {@code may-format} ({@link FormatPermission}).
  * </ol>
  *
- * <p>A controller uses its permission only once a majority has permission or is running. Otherwise
- * it would stop reporting an empty disk before the other controllers had confirmed the first case.
+ * <p>A controller that has permission still waits until a majority of the controllers have
+ * permission or are running. Otherwise it would stop reporting an empty disk before the others
+ * could confirm that all disks are empty.
  */
 public final class EmptyDisk {
   private static final String METADATA = "__cluster_metadata-0";
@@ -41,7 +42,7 @@ public final class EmptyDisk {
    */
   private static final long MINORITY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The waiting time after which log messages point to the runbook. */
+  /** How long a controller waits before its log messages start to refer to the runbook. */
   private static final long RUNBOOK_HINT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ControllerFile file;
@@ -65,12 +66,12 @@ public final class EmptyDisk {
   /**
    * Exits with code 0 once the disk may be formatted.
    *
-   * @param arguments the controller's properties file and the format policy, which contains
-   *     {@code bootstrap=true} if a new cluster may form
+   * @param arguments the paths of the controller's properties file and of the format policy file,
+   *     which contains {@code bootstrap=true} if a new cluster may form
    */
   public static void main(String[] arguments) throws Exception {
     PrintStream errors = System.err;
-    // Kafka's client would log every failed connection attempt to standard error.
+    // Discard standard error, because Kafka's client logs every failed connection attempt there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
@@ -104,16 +105,17 @@ public final class EmptyDisk {
     if (identity.isPresent()) {
       VoterDisk.format(file, identity.get());
     }
-    // The metadata directory marks the disk as formatted. The may-format file must be deleted
-    // before this controller votes for the first time.
+    // Create the metadata directory to mark the disk as formatted. Then delete the may-format file,
+    // which must be gone before this controller votes for the first time.
     Files.createDirectories(disk.resolve(METADATA));
     permission.delete();
   }
 
   /**
-   * Returns whether this controller has a usable permission to format its disk. After a scale-up, a
-   * node formatted with only the original voter list would elect itself. Such a node therefore also
-   * needs a voter identity, unless no other controller has metadata.
+   * Returns whether this controller may format its disk now. For an original voter of a scaled-up
+   * quorum, the {@code may-format} file alone is not enough, because with its old voter list the
+   * node would elect itself. That node also needs a {@link VoterIdentity}, unless no other
+   * controller has metadata.
    */
   private boolean isPermitted(Map<String, Answer> now) throws IOException {
     return permission.exists()

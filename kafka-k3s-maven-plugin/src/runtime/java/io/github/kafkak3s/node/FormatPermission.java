@@ -47,7 +47,7 @@ final class FormatPermission {
     return Files.exists(file);
   }
 
-  /** Returns whether an administrator has created the file without content. */
+  /** Returns whether the file exists but is blank, which means that an administrator created it. */
   boolean isBlank() throws IOException {
     return exists() && Files.size(file) == 0;
   }

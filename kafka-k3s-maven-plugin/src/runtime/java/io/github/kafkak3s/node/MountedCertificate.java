@@ -56,7 +56,7 @@ public final class MountedCertificate implements SslEngineFactory {
   }
 
   /**
-   * Returns no configs: certificates change through the mounted files, not through
+   * Returns an empty set, because certificates are changed through the mounted files, not through
    * {@code kafka-configs}.
    */
   @Override

@@ -24,12 +24,13 @@ enum NewClusterCheck {
   UNCONFIRMED;
 
   /**
-   * Decides from two consecutive rounds of handshakes. If the same processes report unformatted
-   * disks in both rounds, all disks were unformatted at one moment between the rounds.
+   * Decides whether a new cluster may form, based on two consecutive rounds of handshakes. If the
+   * same processes report unformatted disks in both rounds, all disks were unformatted at the same
+   * moment between the rounds.
    *
    * @param own the state of this controller's disks
-   * @param previous the earlier answers of the other controllers, by pod name
-   * @param current the later answers
+   * @param previous the other controllers' answers in the first round, keyed by pod name
+   * @param current their answers in the second round
    */
   static NewClusterCheck of(
       Disk own, boolean mayBootstrap, Map<String, Answer> previous, Map<String, Answer> current) {

@@ -40,8 +40,8 @@ final class OwnReplicas {
   private final int id;
 
   /**
-   * The number of replicas on this broker, keyed by topic, for the topics that have not yet been
-   * seen in sync.
+   * The number of replicas on this broker, keyed by topic. A topic is removed once all of these
+   * replicas have been seen in sync.
    */
   private Map<String, Integer> pending;
 
@@ -65,7 +65,8 @@ final class OwnReplicas {
         if (!acceptsConnections(broker.brokerAddress())) {
           return Optional.of("");
         }
-        // Kafka opens its port only after it has created a directory for each replica.
+        // The directories can be counted now, because Kafka opens its port only after it has
+        // created a directory for each replica.
         pending = countReplicasOnDisk();
         replicas = pending.values().stream().mapToInt(Integer::intValue).sum();
         if (pending.isEmpty()) {
@@ -81,8 +82,8 @@ final class OwnReplicas {
           ? Optional.empty()
           : Optional.of(pod + " copies " + behind + " of " + replicas + " partitions");
     } catch (ExecutionException e) {
-      close(); // Discard the admin client, so that the next attempt creates a client that uses any
-      // renewed certificate.
+      // Discard the admin client, so that the next attempt picks up any renewed certificate.
+      close();
       return Optional.of(pod + " does not respond: " + e.getCause());
     } catch (IOException | RuntimeException e) {
       return Optional.of("the replicas of " + pod + " are unknown: " + e);
@@ -133,7 +134,7 @@ final class OwnReplicas {
       if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
         throw e;
       }
-      // The topic was deleted.
+      // The topic was deleted, so it has no replicas to wait for.
     }
     return behind;
   }

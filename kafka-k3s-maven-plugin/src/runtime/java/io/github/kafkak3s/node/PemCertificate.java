@@ -36,7 +36,10 @@ final class PemCertificate {
   private final KeyStore authorities;
   private final int authorityCount;
 
-  /** The reason why the CAs rejected the chain when it was read; empty if they accepted it. */
+  /**
+   * The error from validating the chain against the trusted CAs when it was loaded, or empty if the
+   * chain was valid.
+   */
   private final Optional<String> trustError;
 
   /** Parses the contents of {@code tls.crt}, {@code tls.key} and {@code ca.crt}. */
@@ -73,8 +76,8 @@ final class PemCertificate {
   }
 
   /**
-   * Returns Kafka's default engine factory for this certificate, with the rest of a listener's
-   * config.
+   * Returns Kafka's default SSL engine factory, configured with this certificate and the given
+   * listener's other settings.
    */
   SslEngineFactory createEngineFactory(Map<String, ?> options) {
     Map<String, Object> all = new HashMap<>(options);

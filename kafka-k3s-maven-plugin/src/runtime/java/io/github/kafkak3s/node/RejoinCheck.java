@@ -75,7 +75,8 @@ final class RejoinCheck {
   }
 
   /**
-   * Returns the condition that is not yet met, worded to complete the log message "waits until …".
+   * Returns the condition that the controller is still waiting for, as a phrase that completes the
+   * log message "waits until …".
    */
   String awaited() {
     return awaited;

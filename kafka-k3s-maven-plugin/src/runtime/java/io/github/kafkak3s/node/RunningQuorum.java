@@ -19,17 +19,19 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 /**
  * Checks whether the running quorum can safely accept a voter that has lost its disk.
  *
- * <p>That is the case once every other voter has fetched a record that the leader appended after
- * the first query, within the same leader epoch. Then:
+ * <p>Rejoining is safe once every other voter has fetched a record that the leader appended after
+ * this check began, within the same leader epoch. This guarantees that:
  *
  * <ul>
- *   <li>every other voter has all records committed earlier, including those that the lost disk
- *       acknowledged;
- *   <li>no other voter is still a candidate in an election in which the lost disk may have voted.
+ *   <li>every other voter has all previously committed records, including those that the voter
+ *       acknowledged before it lost its disk;
+ *   <li>no other voter is still a candidate in an election in which the voter may have voted before
+ *       it lost its disk.
  * </ul>
  *
- * <p>A majority is not enough: with five voters, a remaining candidate could still win with the
- * lost vote. By default the leader appends a record every 500 ms.
+ * <p>Checking only a majority is not enough: with five voters, an unchecked candidate could still
+ * win with the vote that was cast before the disk was lost. By default, the leader appends a record
+ * every 500 ms.
  */
 final class RunningQuorum {
   private final ControllerFile file;
@@ -38,7 +40,7 @@ final class RunningQuorum {
   private PartitionData last;
   private DescribeQuorumResponseData.NodeCollection nodes;
 
-  /** @param file the config of the controller with the empty disk */
+  /** Creates a check for the controller with the empty disk, given that controller's config. */
   RunningQuorum(ControllerFile file) {
     this.file = file;
   }
@@ -61,7 +63,10 @@ final class RunningQuorum {
     return RejoinCheck.noLeader(failure);
   }
 
-  /** Fetches the quorum state. Fails unless the controller is the leader. */
+  /**
+   * Fetches the quorum state from the controller at the given address. Fails if that controller is
+   * not the leader.
+   */
   private void fetchQuorumState(String address) throws IOException {
     DescribeQuorumRequest request = new DescribeQuorumRequest.Builder(
             DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION))
@@ -98,9 +103,9 @@ final class RunningQuorum {
   }
 
   /**
-   * Returns a voter identity for the case that a dynamic quorum has no leader, so that the real
-   * voters cannot be queried. The identity lists this node and a nonexistent voter. This node then
-   * cannot win an election, and learns the real voters from the log of the next leader.
+   * Returns a voter identity to use when a dynamic quorum has no leader and its voters therefore
+   * cannot be queried. The identity lists this node and a nonexistent second voter, so this node
+   * cannot win an election. It learns the real voters from the next leader's log.
    */
   VoterIdentity identityWithoutLeader(String running) throws IOException {
     return new VoterIdentity(

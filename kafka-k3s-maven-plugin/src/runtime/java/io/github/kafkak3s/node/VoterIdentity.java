@@ -5,7 +5,11 @@ final class VoterIdentity {
   private final String clusterId;
   private final String voters;
 
-  /** @param voters the value of {@code kafka-storage format --initial-controllers} */
+  /**
+   * Creates a voter identity.
+   *
+   * @param voters the value for {@code kafka-storage format --initial-controllers}
+   */
   VoterIdentity(String clusterId, String voters) {
     this.clusterId = clusterId;
     this.voters = voters;

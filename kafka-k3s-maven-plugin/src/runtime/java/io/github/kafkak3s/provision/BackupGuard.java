@@ -22,8 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Prevents the provisioner from recreating a missing topic as an empty topic if it can be restored
- * from a backup. This class reads the backup ledger topic, which the class {@code Ledger} in
- * {@code backup.jar} defines.
+ * from a backup. This class reads the backup ledger, a topic whose format is defined by the {@code
+ * Ledger} class in {@code backup.jar}.
  */
 final class BackupGuard {
   private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);
@@ -39,7 +39,7 @@ final class BackupGuard {
     this.client = client;
   }
 
-  /** Waits until the restore in kafka.yaml, if there is one, is complete. */
+  /** Waits until the restore that kafka.yaml requests, if any, is complete. */
   void awaitRestore(Admin admin, Log log) throws ExecutionException, InterruptedException {
     for (Item restore : state.itemsOfKind("restore")) {
       while (!readLedger(admin).containsKey(RESTORE_KEY + restore.name())) {

@@ -23,13 +23,19 @@ final class Changes {
      * with new topics.
      */
     RESTRICT,
-    /** Everything that belongs to no other stage. */
+    /** Applies all changes that do not belong to another stage. */
     SET,
-    /** Deletions of deny ACLs. */
+    /** Deletes deny ACLs. */
     RELAX,
-    /** Passwords, so that users can connect only once their topics and ACLs exist. */
+    /**
+     * Sets passwords. This stage comes late so that users can connect only once their topics and
+     * ACLs exist.
+     */
     PASSWORDS,
-    /** Feature levels, which Kafka rejects until every node runs the new release. */
+    /**
+     * Raises feature levels. This stage comes last because Kafka rejects the change until every
+     * node runs the new release.
+     */
     FEATURES
   }
 
@@ -50,14 +56,14 @@ final class Changes {
       this.cause = cause;
     }
 
-    /** Returns the description of the change. */
     String change() {
       return change;
     }
 
     /**
-     * Returns whether a retry may succeed: brokers register one by one, ACLs need an active
-     * controller that has restarted with an authorizer, and features need all nodes upgraded.
+     * Returns whether a retry may succeed. Some changes fail only until all brokers have
+     * registered, until the active controller has restarted with an authorizer (for ACLs), or until
+     * all nodes are upgraded (for feature levels).
      */
     boolean isTemporary() {
       return cause instanceof RetriableException
@@ -119,7 +125,7 @@ final class Changes {
     add(stage, description, request, null);
   }
 
-  /** Adds a change that is done only when it has reached the brokers. */
+  /** Adds a change that is considered complete only once it has propagated to the brokers. */
   void add(
       Stage stage,
       String description,
@@ -133,7 +139,10 @@ final class Changes {
     failures.add(new Failure(stage, description, cause));
   }
 
-  /** Records a difference that cannot be applied, as a message that says what to do instead. */
+  /**
+   * Records a change that the provisioner refuses to make, with a message that explains what to do
+   * instead.
+   */
   void refuse(String message) {
     refused.add(message);
   }
@@ -144,9 +153,9 @@ final class Changes {
   }
 
   /**
-   * Applies the changes stage by stage, concurrently within a stage, and logs each that succeeds.
-   * After a failure, later stages are skipped, except for passwords: a broken topic must not lock
-   * users out.
+   * Applies the changes stage by stage and logs each successful change. Changes within a stage run
+   * concurrently. After a failure, all later stages except passwords are skipped. Passwords are
+   * still set so that a broken topic does not lock users out.
    */
   List<Failure> apply(Log log) throws InterruptedException {
     boolean hasFailed = false;

@@ -17,11 +17,10 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Compares the whole desired state with the cluster, except for the placement of replicas.
+ * Compares the desired state with the cluster, except for replica placement.
  *
- * <p>While a topic is growing, that is, waiting for more replicas, {@code min.insync.replicas} is
- * not raised: Kafka counts a replica as soon as its copy starts, so writes would fail until it
- * ends.
+ * <p>{@code min.insync.replicas} is not raised while a topic is still waiting for more replicas.
+ * Kafka counts a new replica as soon as copying starts, so writes would fail until copying ends.
  */
 final class ClusterChanges {
   private final DesiredState state;

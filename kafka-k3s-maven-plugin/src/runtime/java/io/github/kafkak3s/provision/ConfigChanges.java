@@ -20,11 +20,11 @@ final class ConfigChanges {
   }
 
   /**
-   * Adds one change that replaces the actual overrides with the desired overrides.
+   * Adds a single change that replaces a resource's current config overrides with the desired
+   * overrides.
    *
-   * @param owner the name of the resource in the log
-   * @param desired the overrides to set
-   * @param actual the current overrides; any that is not desired is removed
+   * @param owner the name of the resource, for log messages
+   * @param actual the current overrides; those that are not in {@code desired} are removed
    */
   void compare(
       ConfigResource resource,

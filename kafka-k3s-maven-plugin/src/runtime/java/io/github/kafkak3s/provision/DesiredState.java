@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The desired state of a cluster: one item per line, with tokens separated by spaces. Empty lines
- * and comments, which start with {@code #}, are ignored. So are items of an unknown kind.
+ * The desired state of a cluster, parsed from a text format with one item per line and
+ * space-separated tokens. Empty lines, comments that start with {@code #}, and items of an unknown
+ * kind are ignored.
  */
 final class DesiredState {
-  /** One line: {@code topic orders.placed partitions=12}. */
+  /** One line of the desired state, such as {@code topic orders.placed partitions=12}. */
   static final class Item {
     private final String[] tokens;
 
@@ -26,7 +27,7 @@ final class DesiredState {
       return tokens[0];
     }
 
-    /** Returns the second token; the first is the kind. */
+    /** Returns the item's name, which is the token after its kind. */
     String name() {
       return tokens[1];
     }
@@ -41,7 +42,9 @@ final class DesiredState {
       return tokens.length > 2 && tokens[2].equals("absent");
     }
 
-    /** Returns a token, or a default if the line is shorter. */
+    /**
+     * Returns the token at a zero-based index, or the given default if the line has too few tokens.
+     */
     String token(int index, String missing) {
       return index < tokens.length ? tokens[index] : missing;
     }

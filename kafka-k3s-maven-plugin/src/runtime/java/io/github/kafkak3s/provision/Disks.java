@@ -39,8 +39,9 @@ final class Disks {
   }
 
   /**
-   * Returns how many bytes one batch of reassignments may copy to a disk: half of the free space,
-   * but never the last tenth of the disk, where the kubelet starts to evict pods.
+   * Returns how many bytes one batch of reassignments may copy to a disk. The limit is half of the
+   * free space, and at least 10% of the disk must stay free, because below that the kubelet starts
+   * to evict pods.
    */
   static long room(long freeBytes, long totalBytes) {
     return Math.max(0, Math.min(freeBytes / 2, freeBytes - totalBytes / 10));

@@ -38,7 +38,10 @@ final class DynamicConfigs {
     return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
   }
 
-  /** Returns the properties that are set at one level, without the inherited ones. */
+  /**
+   * Returns the config properties that are set at the given level, such as the topic, excluding
+   * inherited properties.
+   */
   static Map<String, String> overrides(Config config, ConfigSource level) {
     Map<String, String> overrides = new TreeMap<>();
     for (ConfigEntry entry : config.entries()) {

@@ -69,7 +69,8 @@ final class Layout {
       try {
         topics.add(topic.get());
       } catch (ExecutionException e) {
-        // A topic may be deleted, or still unknown to this broker, between the two requests.
+        // Skip a topic that was deleted after it was listed, or that this broker has not learned
+        // about yet.
         if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
           throw e;
         }
@@ -96,14 +97,14 @@ final class Layout {
     return reassignments;
   }
 
-  /** Returns whether a broker is in the same rack as another broker of the list. */
+  /** Returns whether a broker is in the same rack as any other broker in the list. */
   boolean sharesRack(int broker, List<Integer> others) {
     String rack = racks.get(broker);
     return rack != null
         && others.stream().anyMatch(other -> other != broker && rack.equals(racks.get(other)));
   }
 
-  /** Returns the number of replicas on each broker that has any, whether it is running or not. */
+  /** Returns the replica count of each broker that has replicas, including stopped brokers. */
   Map<Integer, Integer> replicaCounts() {
     Map<Integer, Integer> counts = new TreeMap<>();
     for (Partition partition : partitions) {

@@ -22,7 +22,10 @@ final class Load {
     return total.getOrDefault(broker, 0);
   }
 
-  /** Orders brokers by their count for a topic, then by their total; the least loaded is first. */
+  /**
+   * Returns a comparator that puts the least loaded broker first. It compares the brokers' counts
+   * for the given topic, then their totals.
+   */
   Comparator<Integer> leastLoadedFirst(String topic) {
     return Comparator.<Integer>comparingInt(broker -> countFor(topic, broker))
         .thenComparingInt(this::total);

@@ -4,7 +4,10 @@ import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The provisioner's output. If a container fails, its last lines become the pod's status. */
+/**
+ * The provisioner's log. If the container fails, Kubernetes shows the last lines of this log in the
+ * pod's status.
+ */
 final class Log {
   private final PrintStream out;
   private final Set<String> printed = new HashSet<>();
@@ -38,7 +41,10 @@ final class Log {
     }
   }
 
-  /** Reports a failed request once per type of error, because each timeout has a new message. */
+  /**
+   * Logs that the provisioner is waiting for the cluster, once per exception class. Comparing
+   * messages would not prevent repeats, because each timeout has a different message.
+   */
   void reportWaitingForCluster(Exception error) {
     Throwable cause = error.getCause() == null ? error : error.getCause();
     if (printed.add(cause.getClass().getName())) {

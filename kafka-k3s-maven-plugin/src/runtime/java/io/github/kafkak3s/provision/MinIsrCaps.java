@@ -11,13 +11,13 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 
 /**
- * Temporarily lowers {@code min.insync.replicas} during a move, so that topics with fewer replicas
- * than that minimum stay writable.
+ * Temporarily lowers {@code min.insync.replicas} during a reassignment, so that topics with fewer
+ * replicas than that setting stay writable.
  *
- * <p>Kafka caps the minimum at the number of replicas, but counts a new replica as soon as copying
+ * <p>Kafka caps the setting at the number of replicas, but counts a new replica as soon as copying
  * starts. Writes with {@code acks=all} would then fail until copying ends, so this class sets the
- * capped value as a topic override during the move. If the mover is killed, the override remains;
- * its value equals the minimum that was in effect before the move.
+ * capped value as a topic override for the duration of the move. If the provisioner is killed, the
+ * override remains, but its value equals the minimum that was in effect before the move.
  */
 final class MinIsrCaps {
   private final Map<String, ConfigEntry> originals = new HashMap<>();

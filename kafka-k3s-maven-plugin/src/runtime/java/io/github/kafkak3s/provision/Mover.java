@@ -14,17 +14,18 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 
 /**
- * Moves replicas until they match the {@link PlacementGoals}, one batch at a time. Each round reads
- * the cluster and plans again, so a mover can be killed at any point and the next one continues.
+ * Moves replicas in batches until they match the {@link PlacementGoals}. Each round reads the
+ * cluster state and plans from scratch, so the process can be killed at any point and resumed by
+ * another process.
  */
 final class Mover {
   /** The result of a round. */
   enum Progress {
-    /** Replicas are moving, or the mover is waiting for something that clears by itself. */
+    /** Replicas are moving, or the mover is waiting for a temporary obstacle to clear. */
     BUSY,
-    /** Every replica that can move is in its place. */
+    /** All moves that are possible have completed. */
     SETTLED,
-    /** The remaining moves need the user; see {@link #failures}. */
+    /** The remaining moves require user action; see {@link #failures}. */
     BLOCKED
   }
 
@@ -62,7 +63,7 @@ final class Mover {
     return failures;
   }
 
-  /** Reads the cluster and starts at most one batch. */
+  /** Reads the cluster state and starts at most one batch of reassignments. */
   Progress runRound(Admin admin) throws ExecutionException, InterruptedException {
     DynamicConfigs configs = new DynamicConfigs(admin);
     Layout layout = Layout.read(admin);
@@ -123,8 +124,9 @@ final class Mover {
   }
 
   /**
-   * Returns whether the previous round saw the same replicas. A broker still lists both the old and
-   * the new replicas for a moment after the controller has completed a reassignment.
+   * Returns whether the replica assignment is unchanged since the previous round. The check is
+   * needed because a broker briefly lists both the old and the new replicas after the controller
+   * has completed a reassignment.
    */
   private boolean isConfirmed(Layout layout) {
     Map<TopicPartition, List<Integer>> before = previousAssignment;
@@ -132,7 +134,7 @@ final class Mover {
     return previousAssignment.equals(before);
   }
 
-  /** Returns the brokers that belong to the cluster and stay in it, but are not running. */
+  /** Returns the brokers that are not running, excluding brokers that are draining or removed. */
   private Set<Integer> stoppedBrokers(Layout layout) {
     Set<Integer> stopped = new TreeSet<>(layout.replicaCounts().keySet());
     stopped.addAll(goals.added());
@@ -146,7 +148,10 @@ final class Mover {
         && System.nanoTime() - allBrokersLastSeenNanos < BROKER_TIMEOUT.toNanos();
   }
 
-  /** Reports the outcome once nothing more can move, and unregisters empty removed brokers. */
+  /**
+   * Reports the result once no more replicas can move, and unregisters removed brokers that hold no
+   * replicas.
+   */
   private Progress finish(Admin admin, Layout layout, Plan plan, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
     Set<Integer> withReplicas = layout.replicaCounts().keySet();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** A reason why a partition cannot get the replicas that it should have. */
+/** A reason why a partition cannot reach its desired replica assignment. */
 enum Obstacle {
   NO_OTHER_BROKER(
       Effect.NONE,

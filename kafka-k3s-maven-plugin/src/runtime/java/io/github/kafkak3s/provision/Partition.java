@@ -3,7 +3,7 @@ package io.github.kafkak3s.provision;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
-/** The replicas of one partition, as a broker reported them. Immutable. */
+/** The replicas of one partition, as reported by a broker. Instances are immutable. */
 final class Partition {
   private final TopicPartition id;
   private final List<Integer> replicas;

@@ -35,7 +35,8 @@ final class PermissionChanges {
   /**
    * Creates a comparison.
    *
-   * @param byCertificate whether users authenticate with certificates, whose subject is their name
+   * @param byCertificate whether users authenticate with client certificates, in which case a
+   *     user's principal is {@code User:CN=<name>}
    */
   PermissionChanges(Admin admin, Changes changes, boolean byCertificate) {
     this.admin = admin;

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The part of the desired state that decides where replicas belong.
+ * The part of the desired state that determines replica placement. It has these kinds of lines:
  *
  * <pre>
  * topic orders replicas=3   raise the replication factor of a declared topic to 3
- * replicate * replicas=3    the same for an undeclared topic; * matches all that have no line
- * shrink orders             the declared replication factor may also be reached by removing replicas
+ * replicate * replicas=3    raise it for an undeclared topic; * matches all unlisted topics
+ * shrink orders             allow removing replicas to reach the declared replication factor
  * added 3                   broker 3 joined a running cluster and gets a share of the replicas
  * drain 3                   move all replicas off broker 3
  * removed 3                 broker 3 has left: replace its replicas, then unregister it
- * throttle 52428800         bytes per second that each broker may receive for new replicas
+ * throttle 52428800         limit copying to this many bytes per second per receiving broker
  * </pre>
  */
 final class PlacementGoals {
@@ -71,7 +71,10 @@ final class PlacementGoals {
         : Math.max(declared, partition.replicas().size());
   }
 
-  /** Returns whether a commit has lowered the replication factor of a topic. */
+  /**
+   * Returns whether replicas may be removed from a topic, because its replication factor was
+   * explicitly lowered in kafka.yaml.
+   */
   boolean mayShrink(String topic) {
     return shrinking.contains(topic);
   }
@@ -93,7 +96,7 @@ final class PlacementGoals {
     return removed;
   }
 
-  /** Returns the bytes per second that each broker may receive for new replicas. */
+  /** Returns the limit copying to this many bytes per second per receiving broker. */
   long throttle() {
     return throttle;
   }

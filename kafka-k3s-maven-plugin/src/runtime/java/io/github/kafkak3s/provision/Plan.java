@@ -71,12 +71,12 @@ final class Plan {
     return limit.isReached(moves.size(), bytes);
   }
 
-  /** Returns the new replicas of each partition that changes. */
+  /** Returns the target replicas of each partition that this batch reassigns. */
   Map<Partition, List<Integer>> moves() {
     return moves;
   }
 
-  /** Returns the brokers that have to copy a partition. */
+  /** Returns the brokers that receive a new replica of a partition. */
   List<Integer> receiversOf(Partition partition) {
     return replicasOf(partition).stream()
         .filter(broker -> !partition.replicas().contains(broker))

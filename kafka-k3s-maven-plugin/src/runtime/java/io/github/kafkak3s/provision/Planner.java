@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Plans the next batch of reassignments. It does no I/O, and equal input gives an equal plan.
+ * Plans the next batch of reassignments. Planning is deterministic and does no I/O.
  *
  * <p>Required moves come first: replicas leave draining and removed brokers, and partitions get
- * their declared replication factor. When none is left, {@link Spreader} gives new brokers their
- * share. No other partition changes, so manual placements are kept.
+ * their declared replication factor. After that, {@link Spreader} gives new brokers their share of
+ * the replicas. No other partition changes, so manual placements are kept.
  *
  * <p>Kafka removes a replica only after its replacement is in sync, so a move never shrinks the
  * ISR. A replication factor is lowered only while all remaining replicas are in sync.
@@ -105,9 +105,9 @@ final class Planner {
   }
 
   /**
-   * Removes the replicas that exceed the replication factor from the target list. If replicas on
-   * leaving brokers would take a rack out of use, also frees a slot for a new replica in another
-   * rack, instead of keeping two replicas in the same rack.
+   * Removes the replicas that exceed the replication factor from the target list. If replicas are
+   * moving off leaving brokers while two remaining replicas share a rack, also removes one of those
+   * two, so that its replacement can go to an unused rack.
    */
   private void removeSurplus(Partition partition, List<Integer> target, int factor) {
     int leaving = partition.replicas().size() - target.size();
@@ -186,7 +186,7 @@ final class Planner {
 
   /**
    * Moves the new preferred leader to the front of the target list. Among the brokers that are not
-   * leaving, chooses the preferred leader of the fewest other partitions.
+   * leaving, chooses the broker that is the preferred leader of the fewest other partitions.
    */
   private void choosePreferredLeader(Partition partition, List<Integer> target) {
     int current = partition.replicas().get(0);

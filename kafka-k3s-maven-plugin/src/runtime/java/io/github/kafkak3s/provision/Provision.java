@@ -21,23 +21,25 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Applies a desired state to a running cluster, and changes only what differs.
+ * The provisioner's entry point. It applies a desired state to a running cluster, and changes only
+ * what differs.
  *
- * <p>It waits for the cluster without a time limit. Each attempt compares again, so it sees changes
- * by other clients, and changes that were applied although their request timed out.
+ * <p>The provisioner waits indefinitely for the cluster to become available. Each attempt repeats
+ * the comparison, so it detects changes by other clients, and changes that were applied although
+ * their request timed out.
  *
- * <p>In a pod it runs twice. The init container runs it with {@code --apply}, which is quick, so
- * the pod is ready while the second run, with {@code --move}, may copy replicas for hours. Without
- * an option it does both and then exits.
+ * <p>In a pod, the provisioner runs twice. The init container runs it with {@code --apply}, which
+ * finishes quickly. The pod is then ready while the second run, with {@code --move}, copies
+ * replicas, which can take hours. Without an option, the provisioner does both and then exits.
  */
 public final class Provision {
   /** The result of a run. */
   private enum Exit {
     /** The cluster matches the desired state. */
     DONE(0),
-    /** A later run may succeed. */
+    /** The cluster does not match the desired state yet, but a later run may succeed. */
     NOT_YET(1),
-    /** The desired state has to be corrected first. */
+    /** The desired state cannot be applied until the user corrects it. */
     IMPOSSIBLE(2);
 
     private final int code;
@@ -89,15 +91,16 @@ public final class Provision {
   }
 
   /**
-   * Runs until the cluster matches the desired state, or cannot.
+   * Runs until the cluster matches the desired state or no further progress is possible.
    *
-   * @param arguments optionally {@code --apply} or {@code --move}; the file or directory of the
-   *     desired state; the client properties file; and, if users have passwords, a directory with
-   *     one password file per user and the bootstrap servers for users
+   * @param arguments an optional {@code --apply} or {@code --move}, the file or directory with the
+   *     desired state, and the client properties file. If users have passwords, two more arguments
+   *     follow: a directory with one password file per user, and the bootstrap servers that users
+   *     connect to.
    */
   public static void main(String[] arguments) {
     PrintStream errors = System.err;
-    // The Kafka client logs every connection attempt to stderr.
+    // Discard stderr, because the Kafka client logs every connection attempt there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     int exit = Exit.NOT_YET.code;
     try {
@@ -175,7 +178,7 @@ public final class Provision {
     return exit;
   }
 
-  /** Runs the mover until it is no longer busy. */
+  /** Runs the mover until all moves have completed or are blocked. */
   private Progress runMoverUntilIdle(Mover mover) throws InterruptedException {
     while (true) {
       try (Admin admin = connect()) {
@@ -200,7 +203,10 @@ public final class Provision {
     return Exit.NOT_YET;
   }
 
-  /** Compares and applies until nothing fails, a failure is permanent, or the retries time out. */
+  /**
+   * Repeats a comparison and applies its changes until all succeed, a failure is permanent, or the
+   * retry timeout expires.
+   */
   private Exit apply(Comparison comparison) throws InterruptedException, IOException {
     Set<String> failedBefore = Set.of();
     OptionalLong firstFailureNanos = OptionalLong.empty();

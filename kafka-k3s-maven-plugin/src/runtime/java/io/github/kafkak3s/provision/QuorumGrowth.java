@@ -18,8 +18,8 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 
 /**
- * Adds controllers to the quorum of a running cluster (KIP-853). Each step reads the cluster first,
- * so it can be interrupted and repeated.
+ * Adds controllers to the quorum of a running cluster (KIP-853). Each step reads the cluster state
+ * first, so it can safely be interrupted and repeated.
  */
 final class QuorumGrowth {
   private static final String FEATURE = "kraft.version";
@@ -30,17 +30,17 @@ final class QuorumGrowth {
   private final Log log;
 
   /**
-   * Creates the steps for the declared controllers.
+   * Creates an instance for the declared controllers.
    *
-   * @param controllers lines such as {@code controller 1}, followed by the endpoints if the Kafka
-   *     release cannot add controllers automatically
+   * @param controllers lines such as {@code controller 1}, followed by the controller's endpoints
+   *     if the Kafka release cannot add controllers automatically
    */
   QuorumGrowth(List<Item> controllers, Log log) {
     this.controllers = controllers;
     this.log = log;
   }
 
-  /** Returns when every declared controller is a voter. */
+  /** Waits until every declared controller is a voter. */
   void awaitVoters(Admin admin) throws ExecutionException, InterruptedException {
     while (!controllers.isEmpty()) {
       Set<Integer> missing = addVoters(admin);
@@ -53,7 +53,10 @@ final class QuorumGrowth {
     }
   }
 
-  /** Promotes the controllers that are observers, and returns those that were not voters yet. */
+  /**
+   * Promotes the controllers that are observers to voters, and returns the ids of all declared
+   * controllers that were not voters yet.
+   */
   private Set<Integer> addVoters(Admin admin) throws ExecutionException, InterruptedException {
     FinalizedVersionRange level =
         admin.describeFeatures().featureMetadata().get().finalizedFeatures().get(FEATURE);
@@ -88,7 +91,7 @@ final class QuorumGrowth {
     return missing;
   }
 
-  /** Parses {@code CONTROLLER://kafka-1.kafka:9093,…}. */
+  /** Parses a comma-separated list of endpoints such as {@code CONTROLLER://kafka-1.kafka:9093}. */
   private static Set<RaftVoterEndpoint> parseEndpoints(String addresses) {
     Set<RaftVoterEndpoint> endpoints = new HashSet<>();
     for (String address : addresses.split(",")) {

@@ -72,7 +72,8 @@ final class Reassignments {
       throws ExecutionException, InterruptedException {
     for (Partition partition : layout.partitions()) {
       PartitionReassignment running = layout.reassignments().get(partition.id());
-      // Without an original replica in sync, cancelling would need an unclean leader election.
+      // Do not cancel a reassignment if none of the original replicas is in sync, because that
+      // would require an unclean leader election.
       if (running == null || partition.replicas().stream().noneMatch(partition::isInSync)) {
         continue;
       }
@@ -90,7 +91,10 @@ final class Reassignments {
     }
   }
 
-  /** Elects the new preferred leaders now. If that fails, Kafka does it within five minutes. */
+  /**
+   * Triggers the election of the new preferred leaders. If that fails, Kafka's automatic leader
+   * rebalancing elects them within five minutes.
+   */
   void electLeaders(Admin admin) throws ExecutionException, InterruptedException {
     if (!awaitingElection.isEmpty()) {
       admin

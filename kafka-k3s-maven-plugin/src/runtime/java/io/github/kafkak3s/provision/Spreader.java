@@ -11,14 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives underfilled brokers their share: first of the replicas, then of the preferred leaders.
+ * Gives underfilled brokers their share of the replicas, and then of the preferred leaders.
  *
- * <p>It balances counts, not bytes. Partitions of one topic tend to have similar sizes, so each
- * topic is balanced first; the totals decide who gets the remainders. Every step either makes a
- * topic more even, or leaves it as even and makes the totals more even, so spreading terminates.
+ * <p>This class balances replica counts, not bytes. Partitions of one topic tend to have similar
+ * sizes, so each topic is balanced first. If a topic does not divide evenly, the remainder goes to
+ * the brokers with the lowest totals. The algorithm terminates because every step either improves a
+ * topic's balance, or keeps that balance and improves the balance of the totals.
  */
 final class Spreader {
-  /** Changes one partition in the plan if that is allowed, and returns whether it did. */
+  /**
+   * Moves a partition's replica or preferred leadership between two brokers in the plan if that is
+   * allowed, and returns whether it did.
+   */
   private interface Transfer {
     boolean tryOn(Partition partition, int from, int to);
   }

@@ -14,8 +14,9 @@ import org.apache.kafka.common.config.ConfigResource;
  * Limits the rate at which brokers copy new replicas (KIP-73). Only the new replicas are throttled,
  * so a restarted broker catches up at full speed.
  *
- * <p>The mover sets only the follower side, while {@code kafka-reassign-partitions} also sets the
- * leader side. A restarted mover recognizes its own throttles by that difference.
+ * <p>The mover sets only the follower throttle, whereas {@code kafka-reassign-partitions} also sets
+ * the leader throttle. After a restart, the mover uses this difference to recognize its own
+ * throttles.
  */
 final class Throttles {
   private static final String RATE = "follower.replication.throttled.rate";
@@ -25,7 +26,10 @@ final class Throttles {
 
   private final String rate;
 
-  /** Topics whose throttled replicas are declared in kafka.yaml, and so are never changed. */
+  /**
+   * The topics whose throttled replicas are declared in kafka.yaml. This class never changes their
+   * throttles.
+   */
   private final Set<String> declaredTopics;
 
   private final Set<ConfigResource> brokers = new HashSet<>();
@@ -88,7 +92,8 @@ final class Throttles {
         copies
             .computeIfAbsent(partition.id().topic(), topic -> new ArrayList<>())
             .add(partition.id().partition() + ":" + id);
-        // The rate is set first and removed last, so that adopt() finds every leftover.
+        // Set the broker's rate first and remove it last, so that adopt() can find all throttles
+        // that an interrupted run leaves behind.
         if (!brokers.contains(DynamicConfigs.brokerResource(id))) {
           configs.set(DynamicConfigs.brokerResource(id), RATE, rate);
           brokers.add(DynamicConfigs.brokerResource(id));

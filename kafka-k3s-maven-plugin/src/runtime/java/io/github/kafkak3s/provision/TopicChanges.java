@@ -151,8 +151,9 @@ final class TopicChanges {
   }
 
   /**
-   * Refuses a declared replication factor that is lower than the actual one, unless a commit has
-   * explicitly lowered it. A mere mismatch never removes replicas.
+   * Refuses a declared replication factor that is lower than the topic's current replication
+   * factor, unless a commit has explicitly lowered it. This ensures that a mismatch alone never
+   * removes replicas.
    */
   private void checkReplicationFactor(TopicDescription topic, Map<String, String> options)
       throws ExecutionException, InterruptedException {

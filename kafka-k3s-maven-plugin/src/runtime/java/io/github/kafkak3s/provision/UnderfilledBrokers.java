@@ -11,9 +11,9 @@ import org.apache.kafka.common.config.ConfigResource;
  * Tracks the brokers that still have to receive their share of the replicas.
  *
  * <p>The desired state does not contain this information: {@code added} lines remain after the
- * move, and {@code git revert} leaves no trace of a {@code drain}. So a broker is marked in Kafka
- * itself when it is added or drained, and the mark is removed once the broker has its share. The
- * mark is a broker config override that repeats Kafka's default, and so has no effect.
+ * move, and {@code git revert} leaves no trace of a {@code drain}. A broker is therefore marked in
+ * Kafka itself when it is added or drained, and the marker is removed once the broker has its
+ * share. The marker is a broker config override with Kafka's default value, so it has no effect.
  */
 final class UnderfilledBrokers {
   private static final String MARK = "replica.alter.log.dirs.io.max.bytes.per.second";
@@ -27,7 +27,10 @@ final class UnderfilledBrokers {
     this.goals = goals;
   }
 
-  /** Reads, and if necessary sets, the mark of each running broker that was not seen before. */
+  /**
+   * Reads the marker of each running broker that this instance has not checked yet. Sets the marker
+   * if the broker is draining, or was added and is nearly empty.
+   */
   void update(
       DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
       throws ExecutionException, InterruptedException {
@@ -62,7 +65,7 @@ final class UnderfilledBrokers {
     return underfilled;
   }
 
-  /** Removes the marks of the running brokers, which now have their share. */
+  /** Removes the markers from the running brokers once they have received their share. */
   void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> ofBrokers)
       throws ExecutionException, InterruptedException {
     for (int id : underfilled) {

@@ -29,7 +29,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 
 /**
  * Compares the passwords and quotas of the declared users with the cluster. Kafka does not return
- * passwords, so this authenticates with each password and sets it only if the broker rejects it.
+ * passwords, so this class authenticates with each declared password, and sets the password only if
+ * the broker rejects it.
  */
 final class UserChanges {
   private static final ScramCredentialInfo SCRAM =
@@ -44,7 +45,8 @@ final class UserChanges {
    * Creates a comparison.
    *
    * @param client the provisioner's own client properties
-   * @param byCertificate whether users authenticate with certificates, whose subject is their name
+   * @param byCertificate whether users authenticate with client certificates, in which case the
+   *     certificate's subject is the user name
    */
   UserChanges(Admin admin, Changes changes, Properties client, boolean byCertificate) {
     this.admin = admin;
@@ -137,9 +139,9 @@ final class UserChanges {
   }
 
   private static String readPassword(Path file) throws IOException {
-    // ISO 8859-1 decodes any byte; the caller rejects non-ASCII passwords.
+    // Use ISO 8859-1, which can decode any byte. The caller rejects non-ASCII passwords.
     String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
-    // Editors and echo append a newline.
+    // Strip the trailing newline that editors and echo append.
     return text.replaceFirst("\\r?\\n$", "");
   }
 

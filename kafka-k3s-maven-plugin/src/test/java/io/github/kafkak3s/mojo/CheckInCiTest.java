@@ -46,7 +46,7 @@ class CheckInCiTest {
   private static final String EVENT =
       "{\"before\": \"%s\", \"merge_group\": {\"base_sha\": \"%<s\"}, \"repository\": {\"default_branch\": \"main\"}}";
 
-  /** Clones a pull request or branch the way actions/checkout does. */
+  /** A script that clones a pull request or branch in the same way as actions/checkout. */
   private static final String GITHUB = """
       git init -q .
       git remote add origin "$ORIGIN"
@@ -59,8 +59,8 @@ class CheckInCiTest {
       GITHUB.formatted("origin +refs/heads/*:refs/remotes/origin/* $COMMIT");
 
   /**
-   * Clones a single branch with depth 20, as the GitLab runner does by default. Also used for
-   * Jenkins branch builds.
+   * A script that clones a single branch with depth 20, as the GitLab runner does by default. The
+   * Jenkins branch build case uses it too.
    */
   private static final String ONE_BRANCH =
       GITHUB.formatted("--depth=20 origin +refs/heads/feature:refs/remotes/origin/feature");

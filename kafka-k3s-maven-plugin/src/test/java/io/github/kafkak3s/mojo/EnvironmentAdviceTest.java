@@ -64,8 +64,8 @@ class EnvironmentAdviceTest {
   }
 
   /**
-   * The finding is located at the dev brokers, but the settings it names are shared by all
-   * environments.
+   * The finding points to the brokers of the dev environment, but the settings that it advises
+   * changing are shared by all environments.
    */
   @Test
   void advisesOverridingSharedSettingsOnlyInSingleBrokerEnvironment() {
@@ -87,7 +87,8 @@ class EnvironmentAdviceTest {
   }
 
   /**
-   * min.insync.replicas=3 blocks writes during a restart with three replicas, but not with four.
+   * With min.insync.replicas=3, a restart blocks writes in dev, which has three replicas, but not
+   * in prod, which has four.
    */
   @Test
   void fixDoesNotChangeOtherEnvironments() {

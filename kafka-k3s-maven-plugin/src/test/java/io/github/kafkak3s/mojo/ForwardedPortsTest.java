@@ -63,8 +63,8 @@ class ForwardedPortsTest {
   private final List<String> output = new CopyOnWriteArrayList<>();
 
   /**
-   * Kafka's client formats numbers in SCRAM messages with the default locale, and brokers reject
-   * non-Latin digits.
+   * Switches to a locale with Latin digits. Kafka's client formats the numbers in SCRAM messages
+   * with the default locale, and brokers reject other digits.
    */
   @BeforeAll
   static void useLatinDigits() {

@@ -78,7 +78,10 @@ class GitOpsPageTest {
     assertEquals("shop-infra", objects.get(3).textAt("spec", "sourceRef", "name"));
   }
 
-  /** Flux applies nothing from a bundle if it cannot decrypt one of its objects. */
+  /**
+   * Flux needs the decryption settings, because it applies none of a bundle's objects if it cannot
+   * decrypt one of them.
+   */
   @Test
   void addsDecryptionForSopsSecrets() {
     List<YamlNode> objects =

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the manifests generated when a running cluster scales up from one node to three, and later
- * changes.
+ * Tests the manifests that are generated when a running cluster scales up from one node to three,
+ * and when it changes afterwards.
  */
 class GrownClusterTest {
   private static final String KAFKA_YAML = """
@@ -138,7 +138,10 @@ class GrownClusterTest {
     assertSurvives(dedicatedRolesYaml(1, 3), dedicatedRolesYaml(3, 3));
   }
 
-  /** Kafka before 4.1 has no share groups and cannot add controllers. */
+  /**
+   * Kafka 3.9 needs its own test, because releases before 4.1 have no share groups and cannot add
+   * controllers.
+   */
   @Test
   void scalesUpBrokersOnKafka39() throws IOException {
     commit(dedicatedRolesYaml(3, 1).replace("4.3.1", "3.9.2"));
@@ -211,7 +214,10 @@ class GrownClusterTest {
         0, smaller.counts().get(Severity.ERROR), () -> smaller.findings().toString());
   }
 
-  /** A scale-up that was never applied, or was stopped early, leaves the quorum static. */
+  /**
+   * If a scale-up was never applied or was stopped early, the quorum is still static, so the
+   * manifests must keep the static voter list.
+   */
   @Test
   void keepsStaticVotersWhenScaleUpIsReverted() throws IOException {
     commit(yaml("4.3.1", 1));

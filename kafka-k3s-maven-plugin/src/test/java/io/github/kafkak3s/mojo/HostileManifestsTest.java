@@ -27,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that input designed to exhaust the parser ends with a located finding or no finding, and
- * that memory use grows linearly. {@code -Dkafka-k3s.hostile=20} makes the inputs 20 times larger.
+ * Tests that manifests designed to exhaust the parser are either accepted or rejected with a
+ * finding that has a source location, and that memory use grows linearly. {@code
+ * -Dkafka-k3s.hostile=20} makes the inputs 20 times larger.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -149,7 +150,10 @@ class HostileManifestsTest {
     }
   }
 
-  /** Each pod mounts and copies the files of all pods. The last pod has a duplicate node id. */
+  /**
+   * Each pod mounts and copies the config files of all pods, which could cause quadratic work. The
+   * last pod has a duplicate node id.
+   */
   @ParameterizedTest
   @ValueSource(strings = {".properties", ".conf.properties", ""})
   void scalesLinearlyWithOneFilePerPod(String ending) throws IOException {
@@ -290,9 +294,10 @@ class HostileManifestsTest {
   }
 
   /**
-   * Lints the input at one and four times the size, asserts roughly linear allocation, and returns
-   * the larger input's findings. Allocated bytes are the same on every machine. The 1.5x margin
-   * allows for collections that grow by doubling.
+   * Lints an input at the given size and at four times that size, asserts that memory allocation
+   * grows roughly linearly, and returns the findings for the larger input. The test measures
+   * allocated bytes because they do not depend on the machine. A margin of 50% allows for
+   * collections that grow by doubling.
    */
   private List<String> lintAndAssertLinearAllocation(int size, IntFunction<String> text)
       throws IOException {

@@ -195,7 +195,7 @@ class ImportOmissionsTest {
     assertContains(comment);
   }
 
-  /** Each row changes the manifest in a way that is common for Bitnami's image. */
+  /** Each row applies a modification that is common in manifests for the Bitnami image. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

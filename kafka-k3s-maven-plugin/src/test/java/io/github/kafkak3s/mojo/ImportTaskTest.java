@@ -246,7 +246,10 @@ class ImportTaskTest {
         fault.getMessage());
   }
 
-  /** Covers {@code kubectl get all -o yaml} output in the encodings that Windows uses. */
+  /**
+   * Covers the output of {@code kubectl get all -o yaml} when it is saved in the encodings that
+   * Windows uses.
+   */
   @Test
   void exportsAreReadInAnyEncoding(@TempDir Path directory) throws Exception {
     String source = Files.readString(CaseFiles.groupDirectory("import").resolve("export/all.yaml"));

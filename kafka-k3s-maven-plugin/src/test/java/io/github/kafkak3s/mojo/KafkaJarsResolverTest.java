@@ -51,7 +51,8 @@ class KafkaJarsResolverTest {
   @ParameterizedTest
   @MethodSource("releases")
   void resolvesSameJarsAsTestClasspath(String version) throws Exception {
-    // The test classpath also has the jar for bin/kafka-*.sh, which brokers do not need.
+    // Exclude the jar for the bin/kafka-*.sh tools, which is on the test classpath but is not
+    // needed by brokers.
     List<Path> jars = Classpath.of("kafka-" + version).jars().stream()
         .filter(jar -> !jar.endsWith("kafka-tools-" + version + ".jar"))
         .toList();
@@ -121,7 +122,8 @@ class KafkaJarsResolverTest {
     DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
     session.setOffline(true);
     session.setSystemProperties(System.getProperties());
-    // The "simple" layout accepts artifacts regardless of the repository they came from.
+    // Use the "simple" layout, which accepts a cached artifact regardless of the repository that it
+    // came from.
     LocalRepository local = new LocalRepository(repository.toFile(), "simple");
     LocalRepositoryManager manager = system.newLocalRepositoryManager(session, local);
     session.setLocalRepositoryManager((LocalRepositoryManager) Proxy.newProxyInstance(

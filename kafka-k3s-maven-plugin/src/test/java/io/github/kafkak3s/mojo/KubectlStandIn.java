@@ -52,7 +52,7 @@ final class KubectlStandIn {
           to) {
         from.getInputStream().transferTo(to.getOutputStream());
       } catch (IOException e) {
-        // The client or the broker closed the connection.
+        // The client or the broker closed the connection, so there is nothing left to forward.
       }
     });
     thread.setDaemon(true);

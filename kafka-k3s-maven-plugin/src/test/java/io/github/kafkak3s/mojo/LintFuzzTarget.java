@@ -214,7 +214,8 @@ final class LintFuzzTarget {
     Map<String, Integer> lines = new HashMap<>();
     texts.forEach((file, text) ->
         lines.put(file, text.equals(UNREAD) ? Integer.MAX_VALUE : text.split("\\R", -1).length));
-    // Rule overrides and guarantees are located in kafka.yaml, which this input does not include.
+    // Findings about rule overrides and guarantees point to kafka.yaml, so accept that file as a
+    // location although it is not part of the input.
     lines.putIfAbsent("kafka.yaml", 1);
     for (Finding finding : report.findings()) {
       assertHasMessage(finding);

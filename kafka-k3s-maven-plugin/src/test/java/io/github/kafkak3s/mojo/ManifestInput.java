@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param context the lint context, such as the target nodes
  * @param settings the rule overrides
  * @param output a number that selects the report format
- * @param baseline the choices for mutating the baseline of the findings; empty to run without a
+ * @param baseline the random choices used to mutate the baseline file; empty to run without a
  *     baseline
  */
 record ManifestInput(

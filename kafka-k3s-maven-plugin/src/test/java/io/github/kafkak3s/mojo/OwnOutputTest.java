@@ -63,7 +63,10 @@ class OwnOutputTest {
     assertEquals(0, report.counts().get(Severity.ERROR), said);
   }
 
-  /** Help for generated manifests must only suggest changes that are possible in kafka.yaml. */
+  /**
+   * The help text of a finding in a generated manifest must suggest only changes that the user can
+   * make in kafka.yaml.
+   */
   @Test
   void helpRefersToKafkaYamlFields() {
     Map<String, String> help = new TreeMap<>();
@@ -76,8 +79,8 @@ class OwnOutputTest {
   }
 
   /**
-   * Lints each bundle with the latest patch of every Kafka minor version that it compiles for.
-   * Differences from lint.txt are recorded in lint-releases.txt.
+   * Lints each bundle with the latest patch release of every Kafka minor version that the bundle
+   * supports. The expected differences from lint.txt are in lint-releases.txt.
    */
   @TestFactory
   Stream<DynamicTest> goldenBundlesHaveNoLintErrorsOnAnyMinorVersion(@TempDir Path copies)

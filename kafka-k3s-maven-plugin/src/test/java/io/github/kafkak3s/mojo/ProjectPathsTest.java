@@ -36,7 +36,7 @@ class ProjectPathsTest {
     ProjectPaths paths =
         new ProjectPaths(root.resolve("platform"), root.resolve("platform/orders"));
     assertEquals("orders/", paths.checkoutPrefix());
-    // In a worktree or submodule, .git is a file.
+    // Create .git as a file, as in a worktree or submodule.
     Files.writeString(root.resolve(".git"), "gitdir: elsewhere");
     assertEquals("platform/orders/", paths.checkoutPrefix());
     assertEquals("orders/", paths.prefix());

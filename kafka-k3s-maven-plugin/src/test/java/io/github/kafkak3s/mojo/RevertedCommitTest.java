@@ -84,8 +84,7 @@ class RevertedCommitTest {
     git("commit", "-qm", "Remove two nodes");
     assertEquals(List.of(), rejectedRuleIds(check));
 
-    // Accepting the findings for one reverted scale-up must not also accept the findings for the
-    // next reverted scale-up.
+    // Accepting one revert of a scale-up must not automatically accept a later revert.
     git("checkout", "-q", "main");
     git("merge", "-q", "revert");
     MojoExtension.setVariableValueToObject(generate, "accept", Set.of());
@@ -118,8 +117,8 @@ class RevertedCommitTest {
   }
 
   /**
-   * Covers the case in which the API server rejected a reverted scale-up, but the deployed Git
-   * branch already contains the scaled-down manifests.
+   * Covers the case in which the API server has rejected the revert of a scale-up, but the revert
+   * is already merged into the deployed Git branch.
    */
   @Test
   void explainsHowToAcceptAlreadyCommittedRevert(

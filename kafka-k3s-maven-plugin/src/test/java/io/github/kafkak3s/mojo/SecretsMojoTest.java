@@ -83,7 +83,9 @@ class SecretsMojoTest {
         message);
   }
 
-  /** The Secret files exist locally, but the cluster has lost its Secrets. */
+  /**
+   * Covers the case in which the Secret files exist locally but the cluster has lost its Secrets.
+   */
   @Test
   @InjectMojo(goal = "secrets", pom = "pom.xml")
   void printsRestoreCommandWhenSecretsExistLocally(SecretsMojo secrets) throws Exception {

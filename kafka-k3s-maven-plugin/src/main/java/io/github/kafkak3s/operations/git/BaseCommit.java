@@ -36,7 +36,10 @@ public record BaseCommit(Map<String, String> environment) {
   private static final List<String> CI_VARIABLES =
       List.of("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION", "CODEBUILD_BUILD_ID");
 
-  /** Advice for fetching the full Git history, keyed by a pattern for the CI system's variables. */
+  /**
+   * Advice on fetching the full Git history. Each key is a regular expression for the environment
+   * variables that identify a CI system.
+   */
   private static final Map<String, String> HISTORY_ADVICE = Map.of(
       "GITHUB_(ACTIONS|BASE_REF)", "Set fetch-depth: 0 in the step of actions/checkout",
       "GITLAB_CI|CI_MERGE_REQUEST_.*", "Set the variable GIT_DEPTH: 0 in .gitlab-ci.yml",
@@ -85,7 +88,7 @@ public record BaseCommit(Map<String, String> environment) {
   private Optional<String> findGitHubBase() {
     String name = environmentValue("GITHUB_EVENT_NAME").orElse("");
     if (name.equals("schedule")) {
-      // Scheduled runs always use the default branch.
+      // A scheduled run always builds the default branch, so HEAD is already deployed.
       return Optional.of(HEAD);
     }
     return environmentValue("GITHUB_EVENT_PATH")
@@ -107,7 +110,10 @@ public record BaseCommit(Map<String, String> environment) {
     return branch.equals(Optional.of(main)) ? previousCommitOrHead(before) : remoteBranchName(main);
   }
 
-  /** Returns the commit before a push. If there is none, HEAD is assumed to be deployed already. */
+  /**
+   * Returns the commit that the branch pointed to before a push. If there is none, returns HEAD,
+   * which is assumed to be deployed already.
+   */
   private static String previousCommitOrHead(Optional<String> commit) {
     return commit.filter(sha -> COMMIT.matcher(sha).matches()).orElse(HEAD);
   }

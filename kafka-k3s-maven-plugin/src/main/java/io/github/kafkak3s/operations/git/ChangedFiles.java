@@ -18,7 +18,10 @@ import java.util.regex.Pattern;
  * @param problem why the comparison failed and how to fix it; empty on success
  */
 public record ChangedFiles(Map<String, Optional<String>> before, String problem) {
-  /** Requests enough context lines that the diff contains each changed file in full. */
+  /**
+   * The {@code git diff} option that requests enough context lines to include each changed file in
+   * full.
+   */
   private static final String ALL_LINES = "--unified=100000000";
 
   private static final Pattern OLD_LINES =

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The Git repository of a project, in the form that Argo CD or Flux needs.
+ * The details of a project's Git repository that Argo CD or Flux needs.
  *
  * @param prefix the path from the repository root to the project; empty or ending in {@code /}
  * @param url the remote URL, without credentials
@@ -59,7 +59,10 @@ public record GitCheckout(String prefix, String url, String branch) {
         branch.orElse("main"));
   }
 
-  /** Returns the last commit that changed a line matching the given text in a directory. */
+  /**
+   * Returns the last commit that added or removed a line matching a regular expression in any file
+   * under a directory.
+   */
   public static Optional<String> findLastCommitChanging(Path directory, String text) {
     return new Git(directory).runForOutput("log", "-1", "--format=%h", "-G" + text, "--", ".");
   }

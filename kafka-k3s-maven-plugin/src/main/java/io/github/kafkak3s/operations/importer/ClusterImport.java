@@ -31,8 +31,8 @@ public final class ClusterImport {
   private static final int MAX_ROUNDS = 100;
 
   /**
-   * The maximum number of replicas per pool in trial compilations, which run once for each imported
-   * value. A larger pool would not change any default.
+   * The cap on a pool's replica count in trial compilations. The import compiles kafka.yaml once
+   * per imported value to detect defaults, and no default changes above this size.
    */
   private static final int MAX_TRIED_REPLICAS = 32;
 
@@ -135,9 +135,10 @@ public final class ClusterImport {
   }
 
   /**
-   * Repeatedly removes optional values that cause errors, until no such value remains.
+   * Removes optional values that cause errors, repeating until no such value remains.
    *
-   * @param replacedOptions receives the removed settings that the compiler generates itself
+   * @param replacedOptions collects the names of the removed settings that the compiler generates
+   *     itself
    */
   private void removeRejected(KafkaYamlDraft draft, Set<String> replacedOptions) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
@@ -157,8 +158,8 @@ public final class ClusterImport {
   }
 
   /**
-   * Chooses between two findings for the same field. A finding about a plaintext secret wins, so
-   * that the secret is not copied into the generated comment.
+   * Chooses which of two findings for the same field to report. Prefers a finding about a plaintext
+   * secret, so that the secret is not copied into the generated comment.
    */
   private static Finding moreImportantFinding(Finding one, Finding other) {
     return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;

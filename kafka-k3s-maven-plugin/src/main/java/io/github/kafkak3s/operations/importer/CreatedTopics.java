@@ -16,7 +16,10 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the topics that the manifests create through commands or an environment variable. */
+/**
+ * Finds the topics that the imported manifests create, either with {@code kafka-topics} commands or
+ * through an environment variable.
+ */
 final class CreatedTopics {
   /**
    * The variable that wurstmeister/kafka and similar images use to create topics. It holds
@@ -24,7 +27,10 @@ final class CreatedTopics {
    */
   static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
-  /** Matches an option of {@code kafka-topics} with its value, or an unresolved argument. */
+  /**
+   * Matches a {@code kafka-topics} option with its value, or an argument that could not be
+   * evaluated.
+   */
   private static final Pattern ARGUMENT =
       Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)(\\S++))?|<unknown>");
 
@@ -131,7 +137,7 @@ final class CreatedTopics {
     };
   }
 
-  /** Declares a topic. As in Kafka, creating an existing topic again does not change it. */
+  /** Adds a topic unless it is already declared. The first definition wins, as it does in Kafka. */
   private void declare(String name, Map<String, Object> topic) {
     Map<String, Object> first = topics.putIfAbsent(name, topic);
     if (first != null && !first.equals(topic)) {

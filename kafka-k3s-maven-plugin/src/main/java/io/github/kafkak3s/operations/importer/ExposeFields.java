@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Builds a listener's {@code expose} field. That field supports one host and a bootstrap port,
- * followed by one port per broker in node id order.
+ * Builds a listener's {@code expose} field. That field can only express a single host with a
+ * bootstrap port, followed by one port per broker in node id order.
  */
 final class ExposeFields {
   private ExposeFields() {}
@@ -63,9 +63,9 @@ final class ExposeFields {
   }
 
   /**
-   * Returns whether {@code expose} gives a broker the given node port.
+   * Returns whether an {@code expose} field assigns the given NodePort to a broker.
    *
-   * @param id the node id, or -1 for the bootstrap Service
+   * @param id the broker's node id, or -1 for the bootstrap Service
    */
   static boolean keepsNodePort(Map<String, Object> expose, int id, String nodePort) {
     return "NodePort".equals(expose.get("type"))
@@ -82,11 +82,10 @@ final class ExposeFields {
   }
 
   /**
-   * Returns a comment that explains how to expose an external listener that was imported as
-   * internal.
+   * Returns a comment that explains how to expose an external listener that was imported as an
+   * internal listener.
    *
-   * @param isEncrypted whether the listener has TLS; external access without TLS is rejected
-   *     (KK8001)
+   * @param isEncrypted whether the listener uses TLS, which external access requires (KK8001)
    */
   static String unexposedListenerRemark(String access, boolean isEncrypted) {
     return "Only pods can connect to the external listener " + access + ". Add "

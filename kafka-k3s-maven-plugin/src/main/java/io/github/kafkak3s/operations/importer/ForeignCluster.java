@@ -31,7 +31,6 @@ public record ForeignCluster(
     Map<String, Map<String, Object>> users,
     Map<String, Map<String, Object>> topics,
     Map<List<String>, List<String>> remarks) {
-  /** The name of the cluster id field in kafka.yaml. */
   static final String CLUSTER_ID = "clusterId";
 
   /**
@@ -57,8 +56,8 @@ public record ForeignCluster(
       Map<String, Object> expose,
       String unsupportedAccess) {
     /**
-     * Returns whether the listener gets TLS in kafka.yaml. SASL listeners always do, because
-     * kafka.yaml requires TLS for authentication.
+     * Returns whether the listener uses TLS in the imported kafka.yaml. SASL listeners always do,
+     * because kafka.yaml requires TLS for authentication.
      */
     boolean isEncrypted() {
       return protocol.isSecured();
@@ -80,13 +79,12 @@ public record ForeignCluster(
     }
   }
 
-  /** Returns a copy with the given source location. */
   public ForeignCluster withLocation(String other) {
     return new ForeignCluster(
         name, namespace, other, fields, nodes, listeners, addresses, users, topics, remarks);
   }
 
-  /** Returns a copy with more comments at the end of the file. */
+  /** Returns a copy with additional comments to write at the end of kafka.yaml. */
   public ForeignCluster withClosingRemarks(List<String> texts) {
     Map<List<String>, List<String>> all = new LinkedHashMap<>(remarks);
     all.merge(

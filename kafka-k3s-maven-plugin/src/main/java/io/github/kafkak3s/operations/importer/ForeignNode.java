@@ -11,11 +11,12 @@ import java.util.Set;
 /**
  * A Kafka node in the imported manifests.
  *
- * @param workloadName the name of the StatefulSet, Deployment or node pool that creates its pod
- * @param id the node id
- * @param shape the properties that it shares with other nodes in its pool
+ * @param workloadName the name of the StatefulSet, Deployment or node pool that creates the node's
+ *     pod
+ * @param shape the properties that the node shares with the other nodes in its pool
  * @param options the explicitly configured Kafka settings, keyed by name
- * @param replacedOptions the names of further settings, which the compiler generates anew
+ * @param replacedOptions the names of the configured settings that are not imported because the
+ *     compiler generates them
  */
 record ForeignNode(
     String workloadName,

@@ -31,7 +31,10 @@ final class KafkaYamlComposer {
       ".*\\.class(\\.name)?|(kafka\\.metrics|metric)\\.reporters";
   private static final String AUTO_CREATE = "auto.create.topics.enable";
 
-  /** The compiler's default listener ports. With TLS, each is 3 higher. */
+  /**
+   * The compiler's default listener ports without TLS. With TLS, {@code TLS_OFFSET} is added to
+   * each port.
+   */
   private static final int BROKERS = 9091;
 
   private static final int CLIENTS = 9092;
@@ -76,7 +79,7 @@ final class KafkaYamlComposer {
     cluster.users().forEach((name, user) -> {
       draft.putMapEvenIfEmpty(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
-        // Omit groups, because a user's consumer group defaults to the user name.
+        // Omit the groups field if it lists only the user's name, because that is the default.
         draft.remove(List.of(SPEC, "users", name, "groups"));
       }
     });
@@ -171,7 +174,10 @@ final class KafkaYamlComposer {
     draft.addComment(disk.remark(), List.of(SPEC, POOLS, name, "storage"));
   }
 
-  /** Writes each Kafka setting cluster-wide if it has a single value, and per pool otherwise. */
+  /**
+   * Adds the Kafka settings to the draft. A setting goes into the cluster-wide config if it has the
+   * same value everywhere, and into each pool's config otherwise.
+   */
   private void putKafkaSettings(Map<String, List<ForeignNode>> pools) {
     Map<String, Set<String>> values = new LinkedHashMap<>();
     cluster
@@ -240,8 +246,8 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Writes the listeners, preserving client ports. The replication and controller listeners move if
-   * their ports conflict.
+   * Adds the listeners to the draft, keeping the client ports unchanged. If the replication or
+   * controller listener conflicts with a client port, it is assigned another port.
    */
   private void putListeners() {
     boolean isTls = cluster.listeners().stream().anyMatch(ForeignListener::isEncrypted);
@@ -288,8 +294,8 @@ final class KafkaYamlComposer {
   }
 
   /**
-   * Reserves the wanted port. If it is taken, reserves the first free port above the compiler's
-   * defaults.
+   * Reserves and returns the preferred port or, if that is taken, the first free port above the
+   * compiler's default ports.
    */
   private static int reservePort(int wanted, Set<Integer> taken) {
     int port = wanted;
@@ -300,7 +306,10 @@ final class KafkaYamlComposer {
     return port;
   }
 
-  /** Moves the replication or controller listener if a client listener uses its default port. */
+  /**
+   * Assigns another port to the replication or controller listener if a client listener uses its
+   * default port.
+   */
   private void moveInternalListener(
       String name, String purpose, int usual, Set<Integer> ofClients, Set<Integer> taken) {
     if (ofClients.contains(usual)) {

@@ -45,7 +45,7 @@ final class KafkaYamlDraft {
     return value;
   }
 
-  /** Removes a value and any parent maps that become empty. Their comments stay. */
+  /** Removes a value and any parent maps that become empty, but keeps their comments. */
   void remove(List<String> path) {
     Object above = valueAt(path.subList(0, path.size() - 1));
     if (above instanceof Map<?, ?> map) {
@@ -101,7 +101,6 @@ final class KafkaYamlDraft {
     }
   }
 
-  /** Returns the draft as YAML text. */
   String toYaml() {
     return CommentedYaml.write(tree, remarks);
   }

@@ -24,8 +24,8 @@ final class MemoryFields {
   private MemoryFields() {}
 
   /**
-   * Returns the maximum heap from JVM options in kafka.yaml format, or an empty string if it is not
-   * set.
+   * Returns the maximum heap size in the given JVM options, in the format of the {@code heap}
+   * field, or an empty string if it is not set.
    */
   static String parseMaxHeap(String jvmOptions) {
     Matcher matcher = HEAP.matcher(jvmOptions);
@@ -46,9 +46,9 @@ final class MemoryFields {
   }
 
   /**
-   * Fills in missing requests and limits. A request defaults to its limit, as in Kubernetes. The
-   * memory request otherwise defaults to twice the heap, and the memory limit defaults to the
-   * request.
+   * Fills in missing resource requests and limits. A missing request defaults to the limit, as in
+   * Kubernetes. If there is no memory limit either, the memory request is twice the heap size. A
+   * missing memory limit defaults to the request.
    */
   static Map<String, Map<String, Object>> completeResources(
       Map<String, Map<String, String>> resources, String heap) {

@@ -32,8 +32,8 @@ final class MissingConfig {
   private final Set<Place> places = new HashSet<>();
 
   /**
-   * The mount paths of persistent volumes other than log directories. kompose turns each bind mount
-   * into an empty PVC.
+   * The mount paths of persistent volumes that are not log directories. Config files may be missing
+   * there, because kompose turns each bind mount into an empty PVC.
    */
   private final Set<String> onDisks = new LinkedHashSet<>();
 
@@ -69,7 +69,7 @@ final class MissingConfig {
   private void addVariables(KafkaNode node) {
     Map<Place, String> names = new HashMap<>();
     node.container().env().forEach(entry -> names.put(entry.node().place(), entry.name()));
-    // An envFrom entry supplies variables of any name.
+    // Use an empty name for an envFrom entry, because it can supply any variable.
     node.container().node().itemsAt("envFrom").forEach(entry -> names.put(entry.place(), ""));
     for (Reference reference : Reference.of(node.workload())) {
       String name = names.get(reference.place());
@@ -98,8 +98,8 @@ final class MissingConfig {
   }
 
   /**
-   * Returns whether a variable holds only a password. JAAS variables do not count because they also
-   * contain user names.
+   * Returns whether an environment variable holds only a password. Returns false for JAAS
+   * variables, because they also contain user names.
    */
   private static boolean isPassword(String variable) {
     return !variable.contains("JAAS")

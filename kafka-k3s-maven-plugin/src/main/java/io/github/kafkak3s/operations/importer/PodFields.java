@@ -13,8 +13,8 @@ final class PodFields {
   private static final String GRACE = "terminationGracePeriodSeconds";
 
   /**
-   * A node pool's default grace period. Shorter periods are not imported because they kill brokers
-   * too early.
+   * A node pool's default termination grace period, in seconds. Shorter periods are not imported,
+   * because brokers would be killed before they have shut down.
    */
   private static final long DEFAULT_GRACE = 120;
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 final class ReadFields {
   /**
-   * Matches the paths of maps and lists with unrelated entries, such as labels. Each unread entry
-   * of such a collection is listed separately.
+   * Matches the paths of maps and lists whose entries are independent of each other, such as
+   * labels. Each unread entry of such a collection is listed separately.
    */
   private static final Pattern COLLECTIONS = Pattern.compile(
       "data|.*\\.(affinity|annotations|initContainers|labels|volumeClaimTemplates|volumes)");
@@ -55,9 +55,9 @@ final class ReadFields {
   /**
    * Marks the fields that match any of the given patterns as read.
    *
-   * @param patterns patterns separated by spaces. Each is a path of regular expressions for keys,
-   *     separated by {@code /}; write {@code .*} for the items of a list. With a suffix such as
-   *     {@code =Always}, the pattern matches only that value, written in YAML flow style
+   * @param patterns a space-separated list of patterns. Each pattern is a {@code /}-separated path
+   *     of regular expressions that match keys; use {@code .*} for list items. A suffix such as
+   *     {@code =Always} restricts the pattern to that value, written in YAML flow style.
    */
   void consumeMatching(YamlNode from, String patterns) {
     for (String pattern : patterns.split(" ", -1)) {

@@ -26,11 +26,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Records which objects, fields and environment variables of a cluster defined by plain workloads
- * are covered by the imported kafka.yaml. {@link SourceInventory} lists everything else in
+ * Tracks which objects, fields and environment variables the imported kafka.yaml replaces, for a
+ * cluster that consists of plain workloads. {@link SourceInventory} lists everything else in
  * comments.
  *
- * <p>The patterns in this class match fields that only connect objects with each other, and values
+ * <p>The patterns in this class match fields that merely link objects to each other, and values
  * that are Kubernetes defaults. See {@link ReadFields#consumeMatching} for their syntax.
  */
 final class ReplacedWorkloads {
@@ -79,7 +79,10 @@ final class ReplacedWorkloads {
     this.fields = inventory.fields();
   }
 
-  /** Returns the closing comments for the import of a cluster. */
+  /**
+   * Returns the comments for the end of the imported kafka.yaml, which account for every source
+   * object.
+   */
   static List<String> buildClosingComments(
       ManifestModel bundle, KafkaCluster cluster, ForeignCluster imported) {
     return new ReplacedWorkloads(bundle, cluster, imported).buildClosingComments();
@@ -121,7 +124,8 @@ final class ReplacedWorkloads {
       fields.consume(workload.template(), "metadata", "labels", label);
       fields.consume(workload.object().node(), "metadata", "labels", label);
     }
-    // kafka.yaml has one image, which comes from the first node.
+    // kafka.yaml supports only one image and takes it from the first Kafka node, so report any
+    // different image as omitted.
     KafkaNode first = cluster.nodes().get(0);
     if (node.container().image().equals(first.container().image())) {
       fields.consume(node.container().node(), "image");
@@ -169,7 +173,8 @@ final class ReplacedWorkloads {
   }
 
   /**
-   * Returns whether a ConfigMap key supplies a variable, or is a file of settings that Kafka reads.
+   * Returns whether Kafka uses a ConfigMap key, either as an environment variable or as a
+   * properties file.
    */
   private boolean isRead(ConfigKey key) {
     boolean isVariable = cluster.nodes().stream()

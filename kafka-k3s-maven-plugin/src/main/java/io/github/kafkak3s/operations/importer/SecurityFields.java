@@ -16,12 +16,12 @@ final class SecurityFields {
   private SecurityFields() {}
 
   /**
-   * Adds the {@code spec} fields that the listeners need. Returns only the listeners that can be
-   * imported without giving any client more access.
+   * Adds the TLS and authentication fields that the listeners need, and returns the listeners that
+   * can be imported without giving any client more access than before.
    *
    * @param hasAuthorizer whether the source cluster enforced ACLs
    * @param hasUsers whether users with ACLs are declared; kafka.yaml then needs authentication even
-   *     if no listener had it
+   *     if no listener required it
    * @param oauth the {@code oauth} field; empty if unknown
    */
   static List<ForeignListener> addSecurityFields(

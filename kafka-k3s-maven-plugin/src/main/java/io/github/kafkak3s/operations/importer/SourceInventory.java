@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Writes the closing comments of an imported kafka.yaml, which account for every source object. An
- * object is listed as left out unless a reader calls {@link #markReplaced}, and a field of a
- * replaced object is listed unless a reader consumes it. So input that no reader knows is never
- * lost silently.
+ * Writes the comments at the end of an imported kafka.yaml, which account for every source object.
+ * An object is listed as omitted unless the importer calls {@link #markReplaced} for it. A field of
+ * a replaced object is listed unless the importer has read it. As a result, input that the importer
+ * does not recognize is never dropped silently.
  */
 final class SourceInventory {
   /** The key path under which comments appear at the end of the file. */
@@ -52,7 +52,7 @@ final class SourceInventory {
     return fields;
   }
 
-  /** Records that kafka.yaml takes the place of an object. */
+  /** Records that the imported kafka.yaml replaces an object. */
   void markReplaced(K8sObject object) {
     replaced.add(object);
     fields.consumeMatching(object.node(), BOOKKEEPING);
@@ -60,19 +60,22 @@ final class SourceInventory {
   }
 
   /**
-   * Marks the metadata fields that users do not set themselves as read, so that they are not
-   * reported as omitted. The owner is an object or a template.
+   * Marks the tool-generated metadata fields of an object or template as read, so that they are not
+   * reported as omitted.
    */
   void consumeMetadata(YamlNode owner) {
     fields.consumeMatching(owner.at("metadata"), METADATA);
   }
 
-  /** Records an environment variable of Kafka that is not carried over. */
+  /** Records that an environment variable of the Kafka container was not imported. */
   void leaveOutVariable(String name) {
     variables.add(name);
   }
 
-  /** Returns the comments. Call this method after all readers have finished. */
+  /**
+   * Returns the comments for the end of kafka.yaml. Call this method only after all source objects
+   * have been read.
+   */
   List<String> buildClosingComments() {
     List<String> remarks = new ArrayList<>();
     addListComment(
@@ -98,7 +101,10 @@ final class SourceInventory {
     }
   }
 
-  /** Returns the kind and name, and the namespace or location if they are needed to find it. */
+  /**
+   * Returns an object's kind and name. Adds its namespace if that differs from the cluster's, and
+   * its source location if the name is ambiguous.
+   */
   private String describeObject(K8sObject object) {
     return object.displayName()
         + (K8sObject.maybeSameNamespace(object.namespace(), namespace)

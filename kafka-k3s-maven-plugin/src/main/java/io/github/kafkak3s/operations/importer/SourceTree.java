@@ -51,7 +51,10 @@ public final class SourceTree {
     return clusters;
   }
 
-  /** Adds the objects of other directories, unless the set has an object of the same name. */
+  /**
+   * Returns a directory's manifests plus the objects from the other directories. Skips objects that
+   * the directory already has with the same kind, namespace and name.
+   */
   private static ManifestSet merge(ManifestSet own, List<ManifestSet> directories) {
     List<K8sObject> objects = new ArrayList<>(own.objects());
     directories.stream()

@@ -142,7 +142,7 @@ final class StrimziClusters {
         .toList();
   }
 
-  /** Returns the value from the resource's status if present, or else from its spec. */
+  /** Returns a value from the {@code Kafka} resource's status, falling back to its spec. */
   private String statusOrSpecValue(String ofStatus, String ofSpec) {
     String running = kafka.node().textAt("status", ofStatus);
     return running.isEmpty() || running.equals(spec.textAt(ofSpec))
@@ -190,10 +190,11 @@ final class StrimziClusters {
   }
 
   /**
-   * Maps a pool's replica index to a node id. Uses the ids in the pool's status first and continues
-   * from there. Without a status, starts at the {@code strimzi.io/next-node-ids} annotation.
+   * Returns a function that maps a pool's replica index to a node id. The function uses the ids in
+   * the pool's status and continues counting from there. If the pool has no status, the ids start
+   * at the value of the {@code strimzi.io/next-node-ids} annotation.
    *
-   * @param otherwise the first id if the manifests specify none
+   * @param otherwise the first id to use if the manifests specify none
    */
   private static IntUnaryOperator nodeIdMapping(K8sObject pool, int otherwise) {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
@@ -257,7 +258,8 @@ final class StrimziClusters {
       source.consumeMatching(
           volumes.get(i), "id=" + i + " class type=persistent-claim deleteClaim=false");
     }
-    // Kafka keeps the metadata log in its first log directory.
+    // kraftMetadata is preserved only for the first volume, because Kafka keeps the metadata log in
+    // its first log directory.
     volumes.stream()
         .limit(1)
         .forEach(first -> source.consumeMatching(first, "kraftMetadata=shared"));

@@ -176,8 +176,9 @@ final class StrimziListeners {
   }
 
   /**
-   * Marks a listener's address fields as read if {@code expose} preserves their values. If there is
-   * no {@code expose}, marks all address fields, because a comment then shows the addresses.
+   * Marks a listener's address fields as read if the {@code expose} field preserves their values.
+   * If the listener has no {@code expose} field, marks all address fields as read, because a
+   * comment then lists the addresses.
    */
   private void markAddresses(YamlNode listener, Map<String, Object> expose) {
     for (YamlNode endpoint : endpoints(listener)) {

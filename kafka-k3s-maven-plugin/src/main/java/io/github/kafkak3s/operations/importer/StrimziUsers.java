@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /** Converts Strimzi {@code KafkaUser} resources to kafka.yaml users. */
 final class StrimziUsers {
   /**
-   * Matches plain user names. Other super users are certificate subjects that have no KafkaUser.
+   * Matches plain user names. A super user that does not match is a certificate subject with no
+   * KafkaUser resource.
    */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@-]*");
 
@@ -74,7 +75,8 @@ final class StrimziUsers {
     List<String> operations = new ArrayList<>();
     acl.itemsAt("operations")
         .forEach(each -> operations.add(UserAcls.splitCamelCase(source.consumeText(each), "-")));
-    // Strimzi before 0.32 supports only this singular field.
+    // Also read the singular "operation" field, which is the only form that Strimzi supports before
+    // 0.32.
     String single = source.consumeText(acl, "operation");
     if (!single.isEmpty()) {
       operations.add(UserAcls.splitCamelCase(single, "-"));

@@ -39,7 +39,7 @@ final class UserAcls {
     boolean isForAnyHost = host.isEmpty() || host.equals(ANY_HOST);
     if (!isDenied && isForAnyHost) {
       if (operations.contains("read") || operations.contains("write")) {
-        // In Kafka, read and write both imply describe.
+        // Drop the describe operation, because in Kafka both read and write imply it.
         operations.remove("describe");
       }
       if (hasShorthandField("read", resource) && operations.remove("read")) {
@@ -74,8 +74,8 @@ final class UserAcls {
   }
 
   /**
-   * Sets {@code groups} explicitly for consumers, because it would otherwise default to the user's
-   * name.
+   * Gives a consumer an empty {@code groups} list if it has none. Without the field, the user would
+   * gain access to the consumer group that has the user's name.
    */
   static void limitGroups(Map<String, Object> fields) {
     if (fields.containsKey("reads")) {

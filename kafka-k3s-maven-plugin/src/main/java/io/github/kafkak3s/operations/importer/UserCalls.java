@@ -73,8 +73,8 @@ final class UserCalls {
   }
 
   /**
-   * Adds an ACL. If its resource name or host is unknown, an allow rule is dropped and a deny rule
-   * applies to all names and hosts.
+   * Adds an ACL to a user's fields. If the resource name or host cannot be determined, an allow
+   * rule is dropped, and a deny rule is widened to all names or hosts.
    */
   private static void add(
       Command command,

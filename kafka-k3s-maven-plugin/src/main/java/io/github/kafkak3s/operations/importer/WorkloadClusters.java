@@ -172,8 +172,8 @@ final class WorkloadClusters {
   }
 
   /**
-   * Keeps the source image if it is a supported image with a known Kafka release. Otherwise adds a
-   * comment.
+   * Imports a Kafka node's image if the plugin supports it and its Kafka release is known.
+   * Otherwise adds a comment that explains why the image was replaced.
    */
   private void importImage(KafkaNode node, Map<String, Object> fields) {
     ImageRef image = node.container().image();

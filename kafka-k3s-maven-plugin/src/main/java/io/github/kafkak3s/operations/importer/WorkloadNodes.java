@@ -38,7 +38,10 @@ import java.util.function.BiConsumer;
  * settings.
  */
 final class WorkloadNodes {
-  /** Names that look like Kafka settings but come from variables that only the image uses. */
+  /**
+   * Names that look like Kafka settings but are derived from environment variables that only the
+   * image's scripts use.
+   */
   static final Set<String> IMAGE_ONLY_SETTINGS =
       Set.of("create.topics", "create.topics.separator", "jmx.hostname", "jmx.port");
 
@@ -181,8 +184,8 @@ final class WorkloadNodes {
   }
 
   /**
-   * Returns a Helm chart's log directory relative to its volume, or an empty string if kafka.yaml
-   * cannot reuse it.
+   * Returns the log directory of a Kafka node that a Helm chart deployed, relative to its volume.
+   * Returns an empty string if kafka.yaml cannot reuse the directory.
    */
   private String reusableLogDir(KafkaNode node, LogDirectory directory) {
     String home = FileNames.directory(node.workload().object().file());
@@ -230,7 +233,8 @@ final class WorkloadNodes {
   /**
    * Returns a node's explicitly configured Kafka settings, excluding values from Secrets.
    *
-   * @param replaced receives the omitted settings that the compiler generates itself
+   * @param replaced collects the names of the settings that are omitted because the compiler
+   *     generates them
    */
   private Map<String, String> readKafkaSettings(KafkaNode node, Set<String> replaced) {
     boolean isSecretFile =

@@ -27,21 +27,21 @@ public interface ClusterQueries {
   QueryResult certificateRequestsAndIssuers();
 
   /**
-   * Returns a PEM certificate file from a pod, preceded by the pod's certificate reload state if it
-   * has any, and followed by the {@code ca.crt} in the same directory.
+   * Returns the content of a PEM certificate file in a pod, followed by the {@code ca.crt} from the
+   * same directory. If the pod reloads certificates, its reload state comes first.
    */
   QueryResult certificate(ToolPod pod, String file);
 
   /**
-   * Returns the objects that exist, as {@code kind.group/name} lines in the format of
-   * {@code kubectl get -o name}. The result has an error if the answer is unknown.
+   * Returns which of the given objects exist, as {@code kind.group/name} lines in the format of
+   * {@code kubectl get -o name}. The result contains an error if that cannot be determined.
    *
-   * @param namespace the namespace of the objects; empty for the default
-   * @param names the objects to look for, all of one kind, in the format of the result
+   * @param namespace the namespace of the objects; empty for the default namespace
+   * @param names the objects to look for, as {@code kind.group/name}; all must be of the same kind
    */
   QueryResult findExistingObjects(String namespace, List<String> names);
 
-  /** Returns the names of the Secrets in the first column of a table. */
+  /** Returns a table whose first column has the names of the Secrets. */
   QueryResult secretNames();
 
   /** Returns the CoreDNS pods in {@code kubectl get pods -o wide} format. */

@@ -36,10 +36,10 @@ public final class Kubectl implements ClusterQueries {
   private static final String PROGRAM = "/io/github/kafkak3s/inspect/inspect.jar";
 
   /**
-   * Runs the jar received on standard input, with only two of Kafka's libraries on the classpath,
-   * because initializing logging would take as long as the queries. The heap is small because the
-   * JVM shares the broker's memory limit. The program deletes its jar and exits when its input
-   * closes.
+   * A shell script that runs the jar it receives on standard input. Only two of Kafka's libraries
+   * are on the classpath, because initializing logging would take as long as the queries. The heap
+   * is small because the JVM shares the broker's memory limit. The program deletes its jar and
+   * exits when its input is closed.
    */
   private static final String SCRIPT = """
       IFS= read -r jar || exit 1
@@ -186,7 +186,7 @@ public final class Kubectl implements ClusterQueries {
     QueryResult current = currentContext();
     boolean isInPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
     if (current.error().contains("current-context is not set") && !isInPod) {
-      // Without a context, kubectl would try localhost:8080.
+      // Fail early, because without a context kubectl would try to connect to localhost:8080.
       return QueryResult.failure(current.error());
     }
     return runKubectl(Stream.concat(Stream.of("get"), Stream.of(arguments)).toList());
@@ -252,7 +252,10 @@ public final class Kubectl implements ClusterQueries {
     return runKubectl(Duration.ZERO, "", arguments);
   }
 
-  /** Runs kubectl, and kills it when only {@code reserve} remains of the timeout. */
+  /**
+   * Runs kubectl with a timeout that is shortened by {@code reserve}, which leaves time for later
+   * queries.
+   */
   private QueryResult runKubectl(Duration reserve, String input, List<String> arguments) {
     Duration timeout =
         end.map(time -> Duration.between(Instant.now(), time)).orElse(limit).minus(reserve);
@@ -273,7 +276,8 @@ public final class Kubectl implements ClusterQueries {
     try {
       CompletableFuture<String> text = read(process.getInputStream());
       CompletableFuture<String> error = read(process.getErrorStream());
-      // The program in the pod exits when its input closes, even if this process is killed.
+      // Standard input stays open after any input is written. The program in the pod exits when its
+      // input is closed, which happens even if this process is killed.
       write(input, process.getOutputStream());
       // Enforce a timeout, because a kubectl credential plugin may block while it waits for input.
       if (!Background.endsWithin(timeout, CompletableFuture.allOf(process.onExit(), text, error))) {

@@ -27,7 +27,6 @@ public record QueryResult(String text, String error, Outcome outcome) {
    */
   private static final Pattern EXEC_QUERY = Pattern.compile("\\?command=[^\"\\s]*");
 
-  /** Creates the result of a query that has completed. */
   public QueryResult(String text, String error) {
     this(text, error, Outcome.COMPLETED);
   }

@@ -26,8 +26,8 @@ public record SavedAnswers(Path directory) implements ClusterQueries {
   public static final String COMMITTED = "committed";
 
   /**
-   * Matches the allowed file names. This prevents path traversal, because the pod and container
-   * names in a file name come from saved output.
+   * Matches the allowed file names. The check prevents path traversal, because file names are built
+   * from the pod and container names in the saved output.
    */
   private static final Pattern NAME = Pattern.compile("((logs|cpu)/)?[a-z0-9][-a-z0-9.]*");
 

@@ -13,15 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A broker pod from which to query Kafka, connecting through the inter-broker listener.
+ * A broker pod in which Kafka's CLI tools can be run. The tools connect through the inter-broker
+ * listener.
  *
  * @param tool the path of a Kafka CLI tool, used to locate Kafka's libraries
  * @param options the client properties; they reference files in the pod and contain no secrets
  */
 public record ToolPod(String pod, String container, String tool, String options) {
   /**
-   * Shortens the client timeouts so that a leaderless cluster is reported after 15 seconds instead
-   * of 60.
+   * Client properties with shorter timeouts, so that a leaderless cluster is reported after 15
+   * seconds instead of 60.
    */
   private static final String TIMEOUTS = "default.api.timeout.ms=15000\nrequest.timeout.ms=10000\n";
 
@@ -64,8 +65,8 @@ public record ToolPod(String pod, String container, String tool, String options)
     StringJoiner options = new StringJoiner("\n", TIMEOUTS + "security.protocol=SSL\n", "\n");
     List<NodeOption> used = node.declared().all().stream()
         .filter(fact -> fact.name().startsWith("ssl.") || fact.name().startsWith("config.provider"))
-        // The tools run without node.jar, so they use the certificate files from the properties
-        // file.
+        // Skip the command-line overrides that enable certificate reloading. They need node.jar,
+        // which is not on the tools' classpath.
         .filter(fact -> !node.reloadsCertificates() || fact.origin() != OptionOrigin.ARGUMENT)
         .filter(fact -> fact.name().indexOf("password") < 0 || fact.raw().contains("${"))
         .toList();
@@ -77,8 +78,9 @@ public record ToolPod(String pod, String container, String tool, String options)
   }
 
   /**
-   * Filters an allowed-paths list to the paths that the settings use. Kafka rejects missing paths,
-   * such as a new listener's certificate in a pod that has not restarted yet.
+   * Reduces an {@code allowed.paths} list to the paths that the given settings use. Kafka rejects a
+   * path that does not exist, such as a new listener's certificate in a pod that has not restarted
+   * yet.
    */
   private static String filterUsedPaths(String paths, List<NodeOption> options) {
     return Stream.of(paths.split(","))

@@ -29,7 +29,7 @@ final class PageNames {
    * Collects the names of a cluster.
    *
    * @param manifests the cluster's manifests, with at least one broker
-   * @param failed the affected pod; defaults to a controller
+   * @param failed the name of the affected pod; if empty, a controller pod is used
    */
   PageNames(ManifestModel manifests, Optional<String> failed) {
     this.cluster = new CommittedManifests(manifests);
@@ -37,7 +37,8 @@ final class PageNames {
     this.first = brokers.get(0).workload();
     List<String> controllers = new ArrayList<>();
     cluster.controllers().forEach(node -> controllers.add(node.podName()));
-    // Pad a small cluster with the names that its pods would have after scaling up.
+    // If the cluster has fewer pods than the example cluster, add the names that its pods would
+    // have after a scale-up.
     for (int i = controllers.size(); i < EXAMPLE_POD_COUNT; i++) {
       controllers.add(first.podName(i));
     }

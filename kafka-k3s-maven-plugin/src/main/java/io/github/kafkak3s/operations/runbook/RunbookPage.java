@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adapts a runbook to a specific cluster. Runbooks are written for the cluster {@code kafka} in the
- * namespace {@code kafka} without TLS, so that their commands can be copied as they are. This class
- * substitutes the real names. Lines that start with {@code # with tls:} are uncommented for TLS
- * clusters and removed otherwise.
+ * Adapts a runbook to a specific cluster by substituting the cluster's real names. Runbooks are
+ * written for an example cluster without TLS, named {@code kafka} in the namespace {@code kafka},
+ * so that their commands can be copied as they are. Lines that start with {@code # with tls:} are
+ * uncommented for TLS clusters and removed otherwise.
  */
 public final class RunbookPage {
   private static final Pattern WITH_TLS = Pattern.compile("(?m)^( *)# with tls: (.*\\R)");
@@ -65,14 +65,14 @@ public final class RunbookPage {
   }
 
   /**
-   * Returns whether a page is a runbook, which is the case if it contains its own {@code explain}
-   * command.
+   * Returns whether a page is a runbook. A runbook is recognized by the {@code explain} command
+   * that prints it, which appears in the page itself.
    */
   public static boolean isRunbook(String name, String page) {
     return markerPattern(name).matcher(page).find();
   }
 
-  /** Matches the code span that marks a runbook. The sentence around it may have any wording. */
+  /** Returns a pattern for the {@code explain} command that marks a page as a runbook. */
   private static Pattern markerPattern(String name) {
     return Pattern.compile("`mvn kafka-k3s:explain -Dpage=" + Pattern.quote(name) + "( [^`]*)?`");
   }
@@ -103,8 +103,8 @@ public final class RunbookPage {
   }
 
   /**
-   * Returns a page in which only the {@code kubectl} commands are adapted to a cluster. This suits
-   * rule pages, whose examples and explanations are not about the user's cluster.
+   * Adapts only the {@code kubectl} commands in a page to a cluster. This method is meant for rule
+   * pages, whose examples and explanations are not about the user's cluster.
    */
   public static String withCommandsFor(
       String page, ManifestModel cluster, Optional<String> failed) {

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reports a CA that was replaced or is about to be. Kafka stays healthy in both cases, but clients
- * that trust only the old CA cannot open connections.
+ * Reports a CA that was replaced or is about to be replaced. Kafka stays healthy in both cases, but
+ * clients that trust only the old CA cannot open connections.
  */
 record AuthorityProblems(StatusContext context) {
   /** Matches the line that {@code node.CertificateFiles} writes when the CA changes. */
@@ -41,8 +41,9 @@ record AuthorityProblems(StatusContext context) {
   }
 
   /**
-   * Reports a cert-manager CA that is valid for less than a year, as it is by default. An
-   * intermediate CA may be replaced without harm, so only the CA that expires last counts.
+   * Reports a cert-manager CA that is valid for less than a year, which is cert-manager's default.
+   * Only the CA that expires last is checked, because an intermediate CA can be replaced without
+   * affecting clients.
    */
   private Optional<Problem> diagnoseShortLivedCa() {
     if (context.certificates().isEmpty()) {

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * A committed backup CronJob or restore Job, with the report that its last run left on the broker's
- * volume. The pod of that run is usually deleted by now.
+ * A committed backup CronJob or restore Job, with the report that its last run wrote to the
+ * broker's volume. The report outlives the Job's pod, which has usually been deleted already.
  *
  * @param command {@code backup} or {@code restore}
- * @param reportQuery the fields of the report; empty if there is none or the broker is down
+ * @param reportQuery the fields of the report; empty if there is no report or the broker is down
  */
 record BackupJob(
     K8sObject object, String command, CompletableFuture<Map<String, String>> reportQuery) {

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Lists the replicas and the disk use of each broker, while partitions move or a broker drains. */
+/**
+ * A table of each broker's replica count and disk usage, shown while partitions are moving or a
+ * broker is being drained.
+ */
 record BrokerTable(CommittedManifests committed, KafkaState kafka, Moves moves) {
-  /** Returns the header and one row per broker, or no rows if nothing moves. */
+  /** Returns the header and one row per broker, or an empty list if no partitions are moving. */
   List<List<String>> rows() {
     if (!kafka.topics().isKnown()
         || !moves.isPending()

@@ -61,8 +61,9 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
   }
 
   /**
-   * Returns whether a pod appears slow. A long startup or repeated elections count only if the
-   * quorum can elect a leader, because otherwise both also occur on an idle machine.
+   * Returns whether a pod appears slow. A long startup or repeated elections are treated as
+   * symptoms only if the quorum is able to elect a leader. Without a majority, both also occur on
+   * an idle machine.
    */
   private boolean isSlow(PodState pod) {
     Instant since = Collections.max(

@@ -10,17 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports certificates that Kafka rejects or that are expiring while in use. Pods with older
- * defaults and pods from third-party manifests keep the certificate that they started with.
+ * Reports certificates that Kafka rejects, or that are in use and about to expire. Pods that were
+ * generated with older defaults or come from third-party manifests do not reload certificates, and
+ * keep using the certificate that they started with.
  */
 record CertificateProblems(StatusContext context) {
   /** The suffix of a help message for pods that reload their certificates. */
   static final String NO_RESTART = ": the pods use it within two minutes, without a restart";
 
-  /** The rule about certificates that expire. */
+  /** The id of the lint rule for expiring certificates. */
   static final String RULE = "KK5020";
 
-  /** The rule about certificates and keys that Kafka cannot read. */
+  /** The id of the lint rule for certificates and keys that Kafka cannot read. */
   static final String UNUSABLE = "KK5019";
 
   private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(60);
@@ -38,7 +39,8 @@ record CertificateProblems(StatusContext context) {
         return Optional.empty();
       }
       Duration lifetime = Duration.between(start.get(), end.get());
-      // By default, cert-manager renews after two thirds of the lifetime.
+      // If the status has no renewal time, assume cert-manager's default, which is after two thirds
+      // of the lifetime.
       Instant renewal = Times.of(certificate, "status", "renewalTime")
           .filter(start.get()::isBefore)
           .orElse(start.get().plus(lifetime.multipliedBy(2).dividedBy(3)));
@@ -89,9 +91,9 @@ record CertificateProblems(StatusContext context) {
   }
 
   /**
-   * Reports a certificate that cert-manager does not manage, once both a quarter of its lifetime or
-   * less and 60 days or less remain. For comparison, cert-manager renews when a third of the
-   * lifetime remains.
+   * Reports a certificate that is due for manual renewal because cert-manager does not manage it. A
+   * certificate is due when it has at most 60 days and at most a quarter of its lifetime left. For
+   * comparison, cert-manager renews a certificate when a third of its lifetime is left.
    */
   private Optional<Problem> diagnoseOverdueRenewal(CertificateInUse certificate, String secret) {
     Duration left = Duration.between(context.time(), certificate.end());
@@ -124,8 +126,8 @@ record CertificateProblems(StatusContext context) {
   }
 
   /**
-   * Checks a certificate that is not renewed automatically for expiry, and for pods that still use
-   * an older certificate.
+   * Reports a manually renewed certificate that is expiring, or pods that still use its
+   * predecessor.
    */
   private Optional<Problem> diagnoseExpiry(X509Certificate certificate) {
     Instant start = certificate.getNotBefore().toInstant();

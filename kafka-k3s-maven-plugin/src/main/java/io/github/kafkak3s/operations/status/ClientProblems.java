@@ -122,9 +122,9 @@ record ClientProblems(StatusContext context) {
   }
 
   /**
-   * Returns whether the client has probably connected since its last rejection. This is assumed if
-   * the provisioner has completed since then, or if the next retry is overdue. The estimate allows
-   * for a crashing pod's back-off doubling.
+   * Returns whether the client has probably connected since it was last rejected. This is assumed
+   * if the provisioner has completed since then, or if the client's next failed attempt is overdue.
+   * The expected delay is doubled to allow for the back-off of a crashing pod.
    */
   private boolean hasRecovered(List<Line> attempts) {
     Instant last = attempts.get(attempts.size() - 1).time();

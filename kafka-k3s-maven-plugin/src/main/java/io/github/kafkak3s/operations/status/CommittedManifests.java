@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** The committed manifests of one bundle. */
 public record CommittedManifests(ManifestModel bundle) {
   /**
-   * The text that follows a kafka.yaml field name in a help message and explains how to apply the
-   * edit.
+   * The second half of a help message that names a kafka.yaml field to edit. It tells the user to
+   * regenerate, commit and apply the manifests.
    */
   static final String APPLY_EDIT = applyEditAdvice("");
 
@@ -60,7 +60,6 @@ public record CommittedManifests(ManifestModel bundle) {
         : selectKafkaResources().get(0).object().namespace();
   }
 
-  /** Returns the Kafka nodes. */
   public List<KafkaNode> nodes() {
     return bundle.nodes();
   }
@@ -131,14 +130,13 @@ public record CommittedManifests(ManifestModel bundle) {
         .toList();
   }
 
-  /** Returns whether the manifests contain an object of the given kind. */
   boolean hasKind(String kind) {
     return !bundle.set().ofKind(kind).isEmpty();
   }
 
   /**
-   * Returns the committed replica count, or the live count if an unsupported kustomization may
-   * change it.
+   * Returns a workload's committed replica count. Returns the live count instead if a kustomization
+   * that the plugin cannot evaluate may change it.
    */
   int replicas(Workload workload, K8sObject live) {
     if (Workload.isStopped(workload.object())) {

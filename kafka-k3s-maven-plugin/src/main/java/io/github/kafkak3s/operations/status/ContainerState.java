@@ -14,16 +14,10 @@ import java.util.Optional;
  * @param node the entry in {@code containerStatuses} or {@code initContainerStatuses}
  */
 record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap node) {
-  /** The restart count from which failures are considered persistent. */
+  /** The restart count at which a failure is considered persistent. */
   static final int MANY_RESTARTS = 3;
 
-  /**
-   * The {@code terminated} state of a container.
-   *
-   * @param message the termination message
-   * @param start {@code startedAt}
-   * @param time {@code finishedAt}
-   */
+  /** The {@code terminated} state of a container, including when it started and finished. */
   record Termination(
       String reason,
       int exitCode,
@@ -106,9 +100,9 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
   }
 
   /**
-   * Returns whether the current process has run 1.5 times as long as the previous failed process,
-   * which suggests that the error is gone. Exits by signal do not count, because probes and the OOM
-   * killer can kill at any time.
+   * Returns whether the current process has run 1.5 times as long as the previous, failed process,
+   * which suggests that the error is resolved. Returns false if a signal killed the previous
+   * process, because a probe or the OOM killer can do that at any time.
    */
   boolean hasOutlivedFailure(Instant now) {
     return lastTermination()

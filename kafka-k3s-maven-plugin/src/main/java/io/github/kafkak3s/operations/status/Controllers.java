@@ -30,8 +30,8 @@ record Controllers(List<String> all, List<String> ready, long running, boolean i
   }
 
   /**
-   * Returns whether a leader election is possible. While a dynamic quorum scales up, only some
-   * controllers are voters.
+   * Returns whether the quorum may be able to elect a leader. For a dynamic quorum, one ready
+   * controller is enough, because during a scale-up only some controllers are voters.
    */
   boolean mayHaveLeader() {
     return hasMajority() || running > all.size() / 2 || isDynamic && !ready.isEmpty();

@@ -58,7 +58,8 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
     boolean isAvailable =
         !isKnown || pods.stream().anyMatch(pod -> pod.isReady() && isUp(nodes, pod.node()));
     if (isAvailable || kafka.names() == DnsState.RESOLVED) {
-      // The cluster may use a DNS server other than CoreDNS.
+      // Do not blame CoreDNS here, but still report failed lookups, because the cluster may use
+      // another DNS server.
       return kafka.names() == DnsState.UNRESOLVED
           ? KnownError.match("kafka", "UnknownHostException", words)
           : Optional.empty();

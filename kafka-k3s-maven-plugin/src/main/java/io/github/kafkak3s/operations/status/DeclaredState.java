@@ -12,15 +12,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The state that the committed manifests ask the provisioner to apply. Third-party manifests
- * declare nothing.
+ * The desired state that the committed manifests pass to the provisioner. It is empty for
+ * third-party manifests.
  *
  * @param topics the declared topics, keyed by name
- * @param factors the declared replication factors, keyed by topic; {@code *} stands for all others
- * @param shrinking the topics whose replication factor a commit has lowered
- * @param added the ids of the brokers that joined a running cluster
- * @param draining the ids of the brokers in {@code drain}
- * @param removed the ids of the brokers that a commit has removed
+ * @param factors the declared replication factors, keyed by topic; the key {@code *} applies to all
+ *     other topics
+ * @param shrinking the topics whose replication factor was lowered in kafka.yaml
+ * @param added the ids of the brokers that were added to the running cluster
+ * @param draining the ids of the brokers listed in the {@code drain} field
+ * @param removed the ids of the brokers that were removed from kafka.yaml
  */
 record DeclaredState(
     Map<String, Topic> topics,
@@ -35,8 +36,8 @@ record DeclaredState(
   /**
    * A declared topic.
    *
-   * @param partitions the partition count, or -1 if it is left to Kafka
-   * @param factor the replication factor, or -1 if it is left to Kafka
+   * @param partitions the partition count, or -1 to use Kafka's default
+   * @param factor the replication factor, or -1 to use Kafka's default
    */
   record Topic(
       String name, boolean isAbsent, int partitions, int factor, Map<String, String> config) {}

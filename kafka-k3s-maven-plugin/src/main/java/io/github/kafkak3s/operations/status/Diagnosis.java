@@ -84,8 +84,8 @@ final class Diagnosis {
   }
 
   /**
-   * Adds an outage error if clients cannot write but none of the problems is an error. In that
-   * case, also moves the problems of unavailable pods ahead of other warnings.
+   * Adds an outage error if clients cannot write but no error has been found. In that case, also
+   * moves the problems of unavailable pods to the front of the list.
    */
   private List<Problem> withOutage(List<Problem> problems) {
     Writes writes = Writes.of(context);
@@ -134,14 +134,17 @@ final class Diagnosis {
     }
   }
 
-  /** Adds the differences between Kafka and the state that the provisioner applies. */
+  /**
+   * Adds the problems that result from differences between Kafka's actual state and the
+   * provisioner's desired state.
+   */
   private void addProvisioningProblems(MoveProblems ofMoves) {
     ProvisionProblems provisioner = new ProvisionProblems(context);
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
     List<Problem> obstacles = ofMoves.obstacles();
     found.addConsequences(provisioner.findProblems());
-    // Until the provisioner has applied the committed topics and users, differences in Kafka are
-    // expected.
+    // Report differences only after the provisioner has applied the committed topics and users,
+    // because they are expected until then.
     if (provisioner.hasApplied() && differences.all().stream().noneMatch(this::isOfProvisioner)) {
       List<Problem> all = new ArrayList<>(obstacles);
       all.addAll(topics.differences());

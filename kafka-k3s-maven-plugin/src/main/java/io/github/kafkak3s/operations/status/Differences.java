@@ -23,11 +23,13 @@ import java.util.function.Function;
 record Differences(List<FieldDifference> all, boolean isManualChange, Set<String> unknownKinds) {
   private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
-  /** The kinds that are always queried. */
+  /** The resource kinds that {@code status} always queries. */
   private static final Set<String> KINDS =
       Set.of("StatefulSet", "ConfigMap", "Service", "PodDisruptionBudget");
 
-  /** The kinds that may be missing from output saved by older versions. */
+  /**
+   * The resource kinds that may be missing from output that was saved for an older plugin version.
+   */
   private static final Set<String> OPTIONAL_KINDS =
       Set.of("Deployment", "NetworkPolicy", "ServiceAccount");
 

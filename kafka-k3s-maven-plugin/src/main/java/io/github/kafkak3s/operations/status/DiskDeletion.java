@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Determines which records exist only on a pod's disk. Every help message that can lead to the
- * deletion of a bound PVC is checked here.
+ * Determines which records exist only on one pod's disk. Every help message that can lead the user
+ * to delete a bound PVC must go through this class.
  */
 record DiskDeletion(StatusContext context) {
   private static final String KEEP =
@@ -52,8 +52,8 @@ record DiskDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the step that must come before deleting a pod's PVC, or empty if no risk of data loss
-   * is known.
+   * Returns what the user must do before it is safe to delete a pod's PVC, or empty if there is no
+   * known risk of data loss.
    */
   Optional<String> findObstacleToDeletion(PodState pod) {
     List<Partition> only = partitionsOnlyOn(List.of(pod.name()));

@@ -17,8 +17,8 @@ record DriftProblems(StatusContext context, Differences differences) {
   private static final String POLICY = "format.policy";
 
   /**
-   * Returns the drift that makes pods fail now or after their next restart. If a bundle was only
-   * partly applied, pods get the configuration of a different commit.
+   * Reports drift that makes pods fail, either now or after their next restart. For example, if a
+   * bundle was only partly applied, the pods get their configuration from a different commit.
    */
   Optional<Problem> driftCausingFailures(List<Problem> failing) {
     List<FieldDifference> configuration = differences.all().stream()
@@ -27,8 +27,8 @@ record DriftProblems(StatusContext context, Differences differences) {
             && !each.field().equals(POLICY))
         .filter(each -> isMounted(each.name()))
         .toList();
-    // These problems advise correcting a setting in the committed manifests, which does not help
-    // while the cluster runs different manifests.
+    // Attribute wrong-setting problems to the drift. Their own advice, to correct the committed
+    // manifests, does not help while the cluster runs different manifests.
 
     List<Problem> victims =
         failing.stream().filter(each -> each.has(Trait.WRONG_SETTING)).toList();
@@ -78,7 +78,7 @@ record DriftProblems(StatusContext context, Differences differences) {
     if (context.committed().hasKind("ValidatingAdmissionPolicy")) {
       return "if the change is intended, accept it";
     }
-    // Argo CD stops retrying a commit after a few attempts, so a manual sync is needed.
+    // Include the sync command, because Argo CD stops retrying a commit after a few attempts.
     return "if the cluster is to run without the policy, delete it, then run "
         + GitOps.of(context.live())
             .map(GitOps::syncCommand)

@@ -35,8 +35,8 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
   }
 
   /**
-   * Returns the known problem that matches an error message, using {@code otherwise} for the
-   * {@code message} placeholder.
+   * Returns the known problem that matches an error message, using the last argument as the value
+   * of the {@code message} placeholder.
    */
   Optional<Problem> explain(String source, String message, String otherwise) {
     return KnownError.match(
@@ -69,7 +69,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
     };
   }
 
-  /** Returns the cordoned Kubernetes nodes that the pod's volume allows it to run on. */
+  /** Returns the cordoned Kubernetes nodes among those that can access the pod's volume. */
   private List<String> cordonedNodes() {
     Optional<String> own = context.nodeOf(pod);
     return context.nodes().cordonedNodeNames().stream()

@@ -37,7 +37,7 @@ final class FailureLog {
   private static final Pattern KAFKA_EXCEPTION =
       Pattern.compile("(Caused by: )?org\\.apache\\.kafka\\.[\\w.$]+: .+");
 
-  /** Generic exception classes whose name adds no information. */
+  /** Matches generic exception classes, whose names add no information. */
   private static final Pattern GENERIC_EXCEPTION = Pattern.compile(
       "(Runtime|Config|Kafka|IllegalArgument|IllegalState|IO|Execution|Completion)Exception");
 
@@ -50,13 +50,17 @@ final class FailureLog {
       "Received a fatal error",
       "Shutting down because");
 
-  /** Error messages from the JVM, the shell or a start script, printed before Kafka starts. */
+  /**
+   * Matches error messages that the JVM, the shell or a start script prints before Kafka starts.
+   */
   private static final Pattern STARTUP_ERROR = Pattern.compile(
       "exec format error|Error: (?!Server)|Error occurred during initialization|Unrecognized (VM )?option|Invalid maximum"
           + "|Conflicting collector|[Nn]o such file or directory|Permission denied|Read-only file system"
           + "|: not found|is required|not set|FAILED|No space left|OutOfMemoryError|[Cc]annot |must not");
 
-  /** Generic lines that a JVM prints next to the actual cause when it fails to start. */
+  /**
+   * Matches the generic lines that a JVM prints next to the actual cause when it fails to start.
+   */
   private static final Pattern GENERIC_JVM_ERROR =
       Pattern.compile("Error occurred during initialization of VM|Error: (Could not create the"
           + " Java Virtual Machine|A fatal exception has).*|agent library failed to init.*"
@@ -71,16 +75,17 @@ final class FailureLog {
       "returned error DUPLICATE_BROKER_REGISTRATION";
 
   /**
-   * The number of rejected broker registrations that is still normal. A broker retries every 2
-   * seconds, and after a crash its old session blocks registration for 9 seconds.
+   * The maximum number of rejected broker registrations that is considered normal. After a crash,
+   * the broker's old session blocks registration for 9 seconds, and the broker retries every 2
+   * seconds.
    */
   private static final int MAX_REGISTRATIONS = 7;
 
   private static final int RECENT_LINES = 400;
 
   /**
-   * Errors that waiting does not resolve: a different cluster id, or a duplicate node id. Kafka
-   * logs some of them at INFO level.
+   * Matches errors that do not go away by themselves: a mismatched cluster id or a duplicate node
+   * id. Kafka logs some of them at INFO level.
    */
   private static final Pattern CONFLICT =
       Pattern.compile("INCONSISTENT_CLUSTER_ID|doesn't match the local key");
@@ -182,8 +187,8 @@ final class FailureLog {
   }
 
   /**
-   * Returns whether the Kafka node has joined the quorum protocol, which implies that it loaded its
-   * certificate.
+   * Returns whether the Kafka node has logged a Raft state transition, which implies that it has
+   * loaded its certificate.
    */
   boolean hasReachedQuorum() {
     return lastMatchOf(TRANSITION).isPresent();
@@ -231,7 +236,7 @@ final class FailureLog {
     return entry.matches() ? entry.group(1) : "";
   }
 
-  /** Returns whether the broker has found that its previous process did not shut down cleanly. */
+  /** Returns whether the broker has logged that it is recovering from an unclean shutdown. */
   boolean isRecovering() {
     return lines.stream().anyMatch(line -> line.contains("no clean shutdown file was found"));
   }
@@ -330,11 +335,11 @@ final class FailureLog {
   }
 
   /**
-   * Returns the warnings that occur at least three times in the recent lines and also in the last
-   * minute of the log, most frequent first.
+   * Returns the warnings that occur at least three times in the recent lines, and at least once in
+   * the last minute of the log. The most frequent warning comes first.
    *
-   * @param certificates when the pods got their current certificates; earlier TLS errors concern
-   *     replaced pods and are ignored
+   * @param certificates the time at which the pods loaded their current certificates; earlier TLS
+   *     errors are ignored, because they concern pods that have since been replaced
    */
   List<String> repeatedWarnings(Instant certificates) {
     Map<String, List<String>> kinds = new LinkedHashMap<>();

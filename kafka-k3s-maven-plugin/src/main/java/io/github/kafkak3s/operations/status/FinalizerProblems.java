@@ -25,8 +25,8 @@ record FinalizerProblems(StatusContext context) {
   }
 
   /**
-   * Returns whether an object belongs to the cluster. Excludes pods and PVCs where Kafka is still
-   * running, because those are not waiting for a finalizer yet.
+   * Returns whether an object belongs to the Kafka cluster. Excludes pods in which Kafka is still
+   * running, and their PVCs, because those are not yet waiting for a finalizer.
    */
   private boolean belongsToCluster(K8sObject object) {
     if (!object.is("Pod") && !object.is("PersistentVolumeClaim")) {

@@ -36,14 +36,17 @@ record IssuanceProblems(StatusContext context) {
     return findCause(live.get(), answer);
   }
 
-  /** Returns the reason why a Certificate that is due is not issued, if it is known. */
+  /**
+   * Returns the reason why a Certificate that is due for issuance or renewal has not been issued,
+   * if the reason is known.
+   */
   Optional<Problem> diagnoseDueCertificate(K8sObject certificate) {
     return findCause(certificate, context.queries().certificateRequestsAndIssuers());
   }
 
   private Optional<Problem> findCause(K8sObject certificate, QueryResult answer) {
-    // A running cert-manager sets the Issuing condition within seconds when a certificate is
-    // missing or due for renewal.
+    // cert-manager sets the Issuing condition within seconds when a certificate is missing or due
+    // for renewal, so a missing condition suggests that cert-manager is not running.
     if (PodState.condition(certificate, "Issuing").isEmpty()) {
       return context.isNew(certificate, 1)
           ? Optional.empty()

@@ -61,8 +61,8 @@ record KafkaProblems(
   }
 
   /**
-   * Reports controllers with empty disks that are waiting for a leader who cannot be elected
-   * without their votes.
+   * Reports a deadlock in which controllers with empty disks are waiting for a leader, but no
+   * leader can be elected without their votes.
    */
   Optional<Problem> diagnoseLostDisks() {
     List<String> empty = context.podNames(pod -> pod.containers().stream()
@@ -71,7 +71,8 @@ record KafkaProblems(
         .anyMatch(
             last -> last.contains("has an empty disk, and waits until the others have a leader")));
     int all = controllers.all().size();
-    // While scaling up, the only voter becomes the leader as soon as it starts.
+    // Empty disks are normal during a scale-up, because the original voter becomes the leader as
+    // soon as it starts.
     boolean isGrowing = controllers.isDynamic() && controllers.ready().isEmpty();
     if (empty.isEmpty() || empty.size() * 2 < all || isGrowing || context.hasLeader()) {
       return Optional.empty();
@@ -207,8 +208,8 @@ record KafkaProblems(
   }
 
   /**
-   * Reports repeated log warnings of ready pods that cannot replicate or vote. Probes miss this
-   * because they only check a port.
+   * Reports ready pods whose logs repeatedly warn that they cannot replicate or vote. Probes do not
+   * detect this, because they only check a port.
    */
   List<Problem> diagnoseRepeatedWarnings() {
     ProcessProblems problems = new ProcessProblems(context);
@@ -228,7 +229,8 @@ record KafkaProblems(
   private Optional<Problem> diagnoseQuorum(List<String> starting) {
     int all = controllers.all().size();
     int ready = controllers.ready().size();
-    // A cluster that has never started has no quorum to lose.
+    // Report a lost quorum only if some controller is ready, because a cluster that has never
+    // started has no quorum to lose.
     if (!controllers.hasMajority() && !context.hasLeader()) {
       long soon = controllers.all().stream()
           .filter(pod -> starting.contains(pod) || controllers.ready().contains(pod))

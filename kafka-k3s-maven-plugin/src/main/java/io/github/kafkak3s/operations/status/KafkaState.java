@@ -134,7 +134,10 @@ record KafkaState(
     return partitions().stream().filter(wanted).toList();
   }
 
-  /** Returns whether a client that uses the Secret's files fails with a TLS error. */
+  /**
+   * Returns whether Kafka's tools, which connect with the certificate files from the Secret, failed
+   * with a TLS error.
+   */
   boolean hasTlsError() {
     return FailureLog.isTlsError(clientError);
   }

@@ -40,7 +40,8 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
     Map<String, String> unreachable = new TreeMap<>();
     for (ToolPod pod : pods) {
       answer = queries.queryKafkaState(pod);
-      // A timeout or a missing permission would also affect the other pods.
+      // Do not try another pod after a timeout or a missing permission, because it would fail in
+      // the same way.
       if (!answer.isEmpty() || answer.isTimeout() || answer.error().contains("orbidden")) {
         break;
       }

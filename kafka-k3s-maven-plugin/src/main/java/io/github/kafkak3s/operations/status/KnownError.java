@@ -74,8 +74,9 @@ record KnownError(Pattern pattern, YamlNode row) {
   }
 
   /**
-   * Creates a problem from an entry in {@code errors.yaml} or {@code causes.yaml}. The parameter
-   * {@code what} is the template for the problem's cause.
+   * Creates a problem from an entry in {@code errors.yaml} or {@code causes.yaml}.
+   *
+   * @param what the template for the problem's cause
    */
   static Problem createProblem(
       String what, YamlNode row, List<?> values, UnaryOperator<String> words) {

@@ -26,8 +26,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    */
   record Disk(long total, long free, Map<String, Long> replicas) {
     /**
-     * Returns how many bytes may be moved to this disk. Like {@code provision.Disks}, it allows
-     * half of the free space and keeps a tenth of the disk free.
+     * Returns how many bytes may be moved to this disk. Like {@code provision.Disks}, this method
+     * allows at most half of the free space to be used, and keeps 10% of the disk free.
      */
     long usableBytes() {
       return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
@@ -107,7 +107,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
   }
 
   /**
-   * Returns whether the provisioner would copy a partition to a broker; true if that is unknown.
+   * Returns whether a broker has enough disk space for the provisioner to copy a partition to it.
+   * Returns true if the space is unknown.
    */
   boolean hasRoom(int broker, Partition partition) {
     return fullestDisk(broker)

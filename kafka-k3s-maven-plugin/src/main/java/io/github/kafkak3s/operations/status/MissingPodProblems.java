@@ -32,7 +32,8 @@ record MissingPodProblems(StatusContext context) {
       return Optional.empty();
     }
     Optional<Problem> rejected = diagnoseRejectedPods(workload);
-    // With OrderedReady, an unready pod blocks the creation of the next pod.
+    // Do not report missing pods while another pod is unready, because with OrderedReady that pod
+    // blocks the creation of the next pod.
     if (rejected.isPresent() || pods.stream().anyMatch(pod -> !pod.isReady())) {
       return rejected;
     }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  */
 record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
   /**
-   * The minutes that a new provisioner pod may take to start its first batch of partition moves.
+   * The time, in minutes, that a new provisioner pod may take to start its first batch of partition
+   * moves.
    */
   private static final int START_MINUTES = 3;
 
@@ -26,7 +27,8 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
   }
 
   /**
-   * Reports offline partitions whose records are only on brokers that the manifests no longer have.
+   * Reports offline partitions whose records are only on brokers that were removed from the
+   * manifests.
    */
   Optional<Problem> diagnosePartitionsOnRemovedBrokers() {
     List<Partition> lost = kafka.partitions(this::needsRevert);

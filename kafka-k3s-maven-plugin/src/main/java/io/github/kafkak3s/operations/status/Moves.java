@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * provisioner moves them in small batches, so Kafka lists only a few of them as reassignments.
  */
 final class Moves {
-  /** A reason why a partition cannot get the replicas that it should have. */
+  /** A reason why a partition cannot reach its desired replica assignment. */
   enum Obstacle {
     /** All remaining brokers already have a replica of the partition. */
     TOO_FEW_BROKERS,
@@ -22,8 +22,8 @@ final class Moves {
   }
 
   /**
-   * The dynamic config that the provisioner sets on a broker as a marker, until the broker has
-   * received its share of replicas.
+   * The dynamic config that the provisioner sets on a broker to mark it as underfilled. The marker
+   * is removed once the broker has received its share of replicas.
    */
   private static final String UNDERFILLED = "replica.alter.log.dirs.io.max.bytes.per.second";
 

@@ -38,8 +38,9 @@ record NetworkProblems(StatusContext context) {
           + " node ([0-9]{1,9}) .*(could not be established|setup timeout|request timeout)");
 
   /**
-   * Reports a NetworkPolicy that blocks unready pods. Established connections keep working, so only
-   * starting pods are affected, including init containers that query other pods.
+   * Reports a NetworkPolicy that blocks the traffic of unready pods. A new policy does not affect
+   * established connections, so only starting pods fail, including init containers that query other
+   * pods.
    */
   Optional<Problem> diagnoseBlockingPolicy() {
     List<String> pods = context.podNames(pod -> !pod.isReady()
@@ -129,9 +130,10 @@ record NetworkProblems(StatusContext context) {
   }
 
   /**
-   * Returns whether a pod looks like a Kafka client: it uses a user's Secret or has the Service
-   * address in its spec. In other namespaces, the Secret name or a short address may refer to a
-   * different cluster with the same name.
+   * Returns whether a pod looks like a client of this cluster: it either uses a Kafka user's Secret
+   * or has the Service address in its spec. The check is stricter for pods in other namespaces,
+   * because there the Secret name or a short address may refer to another cluster with the same
+   * name.
    */
   private boolean isClient(PodState pod, Service service, List<K8sObject> others) {
     String name = context.committed().name().replaceFirst(".*/", "");
@@ -152,8 +154,8 @@ record NetworkProblems(StatusContext context) {
   }
 
   /**
-   * Returns the policy that blocks a client. The client's port is unknown, so all of the Service's
-   * ports must be blocked.
+   * Returns the NetworkPolicy that blocks a client. The port that the client uses is unknown, so a
+   * policy is returned only if all of the Service's ports are blocked.
    */
   private static Optional<Block> findBlockingPolicy(
       PolicyView view, K8sObject pod, Service service) {
@@ -180,7 +182,8 @@ record NetworkProblems(StatusContext context) {
 
   private Optional<Problem> diagnoseClient(PolicyView view, PodState client, Service service) {
     if (client.object().node().textAt("spec", "hostNetwork").equals("true")) {
-      // A pod always accepts connections from its own Kubernetes node.
+      // A pod always accepts connections from its own Kubernetes node, so report a host-network
+      // client only if some Kafka pod runs on another node.
       return findPolicyBlockingHostNetwork(view, service)
           .filter(block ->
               !context.pods(pod -> !pod.nodeName().equals(client.nodeName())).isEmpty())
@@ -226,7 +229,8 @@ record NetworkProblems(StatusContext context) {
     if (context.committed().nodes().stream().noneMatch(node -> node.isSelectedBy(service))) {
       return Optional.of(Causes.of(context, "no endpoints", live.name()));
     }
-    // K3s ServiceLB only assigns the addresses of Kubernetes nodes where the ports are free.
+    // Report a LoadBalancer without an address. K3s ServiceLB assigns no address unless the
+    // Service's ports are free on some Kubernetes node.
     return service.type().equals("LoadBalancer")
             && live.node().itemsAt("status", "loadBalancer", "ingress").isEmpty()
         ? Optional.of(Causes.of(context, "no external IP", live.name())
@@ -235,8 +239,8 @@ record NetworkProblems(StatusContext context) {
   }
 
   /**
-   * Reports the running Kafka nodes that the largest number of peers failed to reach in the last
-   * minute.
+   * Reports running Kafka nodes that their peers failed to reach in the last minute. If there are
+   * several, reports only the nodes that the most peers failed to reach.
    */
   Optional<Problem> diagnoseUnreachablePeers() {
     KafkaState kafka = context.kafka();

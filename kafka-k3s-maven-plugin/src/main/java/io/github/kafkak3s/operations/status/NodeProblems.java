@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Reports Kubernetes nodes that are down, removed or evicting pods. The status of pods on a down or
- * removed node is stale.
+ * Reports Kubernetes nodes that are down, have been removed, or are evicting pods. In the first two
+ * cases, the status of the node's pods is stale.
  */
 record NodeProblems(StatusContext context, KafkaState kafka) {
   List<Problem> findProblems() {

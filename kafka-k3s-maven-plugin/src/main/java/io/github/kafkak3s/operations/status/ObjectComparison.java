@@ -27,7 +27,7 @@ final class ObjectComparison {
   /** The merge keys that identify list items. */
   private static final List<String> KEYS = List.of("name", "mountPath", "containerPort", "port");
 
-  /** Fields whose values are short and never secret. */
+  /** The fields whose values may be shown, because they are short and never secret. */
   private static final Set<String> SHOWN_FIELDS =
       Set.of("image", "replicas", "cpu", "memory", "storage", "type", "storageClassName");
 
@@ -141,8 +141,8 @@ final class ObjectComparison {
   }
 
   /**
-   * Reports differences by setting name only, because the files of several Kafka nodes usually
-   * differ in the same way.
+   * Compares two sets of Kafka settings. A difference is identified by the setting name alone,
+   * without the file name, because the files of several Kafka nodes usually differ in the same way.
    */
   private void compareOptions(Map<String, String> expected, Map<String, String> live) {
     Set<String> options = new LinkedHashSet<>(expected.keySet());

@@ -44,7 +44,8 @@ record Placeholders(StatusContext context) {
   }
 
   /**
-   * Selects the first part of {@code A | B} for generated manifests, and the last part otherwise.
+   * Chooses between the alternatives in {@code A | B}: the first for generated manifests, and the
+   * last for third-party manifests.
    */
   private String chooseAlternative(String argument) {
     String[] parts = argument.split(" \\| ");
@@ -61,7 +62,10 @@ record Placeholders(StatusContext context) {
             + " --overwrite kafka-k3s/refreshed=" + context.time().getEpochSecond());
   }
 
-  /** Returns the subject and verb of a sentence about Kubernetes nodes. */
+  /**
+   * Returns the start of a sentence about Kubernetes nodes, with the singular or plural verb as
+   * needed, such as {@code Nodes a and b are}.
+   */
   static String nodesWithVerb(List<String> nodes, String one, String several) {
     return (nodes.isEmpty() ? "A node" : Phrase.nounWithNames("Node", nodes)) + " "
         + (nodes.size() > 1 ? several : one);

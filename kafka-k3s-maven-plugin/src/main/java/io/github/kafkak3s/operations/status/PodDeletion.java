@@ -19,8 +19,8 @@ record PodDeletion(StatusContext context) {
   private static final int START_MINUTES = 5;
 
   /**
-   * Returns the command that deletes the first pod that is safe to delete, or the reason why none
-   * is.
+   * Returns the command that deletes the first pod that can be deleted safely, or the reason why no
+   * pod can be.
    */
   String safeDeletionAdvice(List<PodState> pods) {
     List<PodState> left = pods.stream().filter(pod -> !pod.isTerminating()).toList();
@@ -89,8 +89,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns the command that restarts a workload's pods. With Flux, uses a field manager that Flux
-   * does not revert.
+   * Returns the command that restarts a workload's pods. If Flux manages the workload, the command
+   * uses a field manager whose changes Flux does not revert.
    */
   String restartCommand(K8sObject workload) {
     boolean isFlux = GitOps.of(context.live()).filter(GitOps::isFlux).isPresent();
@@ -140,8 +140,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Extends a pod's error with the effect that a running or suggested rolling update has on other
-   * pods.
+   * Adds a note to a pod's error that explains how a rolling update, either in progress or caused
+   * by the suggested fix, affects the other pods.
    */
   Problem withRolloutAdvice(PodState pod, Problem problem) {
     if (!problem.isError()) {
@@ -154,7 +154,8 @@ record PodDeletion(StatusContext context) {
       return problem.help(problem.help() + ". If the last commit caused it, revert that. Delete no"
           + " other pod meanwhile: it would get the same revision");
     }
-    // Kubernetes updates the highest ordinal first, without waiting for other pods to become ready.
+    // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
+    // updates that pod first, even if other pods are not ready.
     return workload.stream()
         .flatMap(each -> context.live().podsOf(each).stream())
         .max(Comparator.comparing(PodState::ordinal))
@@ -223,7 +224,10 @@ record PodDeletion(StatusContext context) {
         .map(other -> "too few replicas may be in sync, as " + other.name() + " is not ready");
   }
 
-  /** Returns why the replacement pod would not become ready. */
+  /**
+   * Returns why a pod's replacement would not become ready if the pod were deleted now, or empty if
+   * no reason is known.
+   */
   private Optional<String> replacementFailure(PodState pod) {
     if (context.kafka().hasTlsError()) {
       return Optional.of("its replacement would not start with the current Secret");
@@ -238,8 +242,8 @@ record PodDeletion(StatusContext context) {
   }
 
   /**
-   * Returns a warning if restarting a pod always interrupts writes, because the cluster has no
-   * redundancy.
+   * Returns a warning if the cluster has no redundancy, so that restarting the pod always
+   * interrupts writes.
    */
   private String downtimeWarning(PodState pod) {
     List<String> controllers = context.controllers().all();

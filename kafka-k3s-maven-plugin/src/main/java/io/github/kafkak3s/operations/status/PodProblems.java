@@ -14,7 +14,8 @@ record PodProblems(StatusContext context) {
 
   /** Returns the problem of a pod that is not ready. */
   Problem diagnoseUnreadyPod(PodState pod) {
-    // A deleted pod also has phase Failed once Kafka exits on the signal.
+    // Skip terminating pods unless they were evicted, because a deleted pod also enters the Failed
+    // phase when Kafka exits on the signal.
     if (pod.phase().equals("Failed") && (!pod.isTerminating() || pod.isEvicted())) {
       return withPod(pod, diagnoseStoppedPod(pod), "will be recreated");
     }
@@ -61,8 +62,8 @@ record PodProblems(StatusContext context) {
   }
 
   /**
-   * Returns why a container's process failed, or empty if the restarted process has since overcome
-   * that failure.
+   * Returns why a container's process failed, or empty if the restarted process has since
+   * recovered.
    */
   private Optional<Problem> diagnoseContainerFailure(
       PodState pod, ContainerState container, Termination end) {
@@ -156,8 +157,8 @@ record PodProblems(StatusContext context) {
   }
 
   /**
-   * Reports a running init container. The disk formatter logs a line, starting with the pod name,
-   * that states why it is waiting.
+   * Reports a pod whose init container is still running. If that container is waiting to format a
+   * disk, its last log line starts with the pod name and gives the reason.
    */
   private Problem diagnoseRunningInitContainer(PodState pod, ContainerState container) {
     String last = context.log(pod, container, false).lastLine().orElse("").replaceFirst("\\.$", "");

@@ -67,7 +67,6 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return statusField("phase");
   }
 
-  /** Returns the last transition time of a condition. */
   Optional<Instant> lastTransitionTime(String condition) {
     return condition(object, condition)
         .flatMap(each -> Times.of(each.textAt("lastTransitionTime")));
@@ -88,7 +87,6 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return isConditionTrue(object, condition);
   }
 
-  /** Returns whether a condition of an object is true. */
   static boolean isConditionTrue(K8sObject object, String condition) {
     return condition(object, condition)
         .map(each -> each.textAt("status").equals("True"))
@@ -147,14 +145,13 @@ record PodState(K8sObject object, List<ContainerState> containers) {
         && !object.labels().getOrDefault("controller-revision-hash", revision).equals(revision);
   }
 
-  /** Returns whether the given workload owns this pod. */
   boolean isOwnedBy(K8sObject workload) {
     String kind = workload.kind();
     String name = workload.name();
     for (YamlNode owner : object.node().itemsAt("metadata", "ownerReferences")) {
       String ownerName = owner.textAt("name");
       if (owner.textAt("kind").equals(kind) && ownerName.equals(name)
-          // A Deployment's ReplicaSet is named <deployment>-<hash>.
+          // A Deployment owns its pods through a ReplicaSet, which is named <deployment>-<hash>.
           || kind.equals("Deployment")
               && owner.textAt("kind").equals("ReplicaSet")
               && ownerName.startsWith(name + "-")

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 /**
  * A problem in the running cluster.
  *
- * @param what the cause, as a sentence without a full stop; identical for all affected pods
+ * @param what the cause, as a sentence without a final period; identical for all affected pods
  * @param pods the affected pods
  * @param effect the consequence, as a sentence fragment that follows the pod names
  * @param seen the Kubernetes or Kafka messages that are evidence of the problem
  * @param help the suggested fix
- * @param rule the id of the rule that detects the cause at build time, or empty
- * @param facts the data for decisions about this problem, which never depend on its wording
+ * @param rule the id of the lint rule that detects the cause at build time, or empty
+ * @param facts the machine-readable details, so that code never has to parse the problem's text
  */
 public record Problem(
     Severity severity,
@@ -70,10 +70,7 @@ public record Problem(
     return new Problem(other, what, pods, effect, seen, help, rule, facts);
   }
 
-  /**
-   * Returns a copy with the given pods and effect, for example {@code of(List.of("kafka-0"),
-   * "cannot start")}.
-   */
+  /** Returns a copy with the given affected pods and their effect, such as {@code cannot start}. */
   Problem withPods(List<String> names, String newEffect) {
     return new Problem(severity, what, names, newEffect, seen, help, rule, facts);
   }
@@ -128,7 +125,6 @@ public record Problem(
     return facts.traits().contains(trait);
   }
 
-  /** Returns a copy with additional traits. */
   Problem with(Stream<Trait> more) {
     Set<Trait> traits = Stream.concat(facts.traits().stream(), more).collect(Collectors.toSet());
     return with(new Facts(traits, facts.quoted(), facts.drift()));

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Collects problems, with causes first. A problem suppresses its consequences unless they are more
- * severe; for example, an info never hides an error.
+ * severe. For example, an info-level problem never hides an error.
  */
 final class Problems {
   private final List<Problem> found = new ArrayList<>();
@@ -25,8 +25,8 @@ final class Problems {
   }
 
   /**
-   * Adds problems that may be mere consequences. Each is dropped if an equally or more severe
-   * problem is already known.
+   * Adds problems that may only be consequences of other problems. Each is dropped if a problem of
+   * equal or higher severity is already known.
    */
   void addConsequences(List<Problem> problems) {
     List<Problem> causes = List.copyOf(found);
@@ -57,8 +57,8 @@ final class Problems {
   }
 
   /**
-   * Appends the given causes after the problems found so far, which are more certain. Then moves
-   * the problems that match {@code isEffect} to the end.
+   * Adds possible causes after the problems found so far, which are more certain, and moves the
+   * problems that match {@code isEffect} behind them. Does nothing if there are no causes.
    */
   void addCausesBeforeEffects(Predicate<Problem> isEffect, List<Problem> causes) {
     if (!causes.isEmpty()) {

@@ -81,7 +81,7 @@ record ProcessProblems(StatusContext context) {
   /**
    * Returns the problem that explains a Kafka log message.
    *
-   * @param effect the prefix of the problem text if the cause is unknown
+   * @param effect the text to put before the log message if the cause is unknown
    * @param log the kubectl arguments that print the full log
    */
   Problem explainLogMessage(

@@ -77,8 +77,8 @@ record ProvisionProblems(StatusContext context) {
   }
 
   /**
-   * Returns the provisioner's error: the last line of its log, or of its termination message while
-   * it is retrying.
+   * Returns the provisioner's error message. This is normally the last line of its log. While the
+   * provisioner is retrying, it is the last line of the previous attempt's termination message.
    */
   private Optional<String> lastLine(PodState pod, ContainerState container) {
     Optional<String> message =

@@ -28,9 +28,9 @@ record Registration(int id, String rack, boolean isFenced) {
   }
 
   /**
-   * Returns the ids of the quorum's observers. They indicate which brokers are registered when
-   * saved output has no broker list. A broker remains an observer for five minutes after it has
-   * stopped.
+   * Returns the ids of the quorum's observers. If saved output has no broker list, these ids are
+   * used to infer which brokers are registered. A broker remains an observer for five minutes after
+   * it has stopped.
    */
   static List<Integer> parseObserverIds(String text) {
     return OBSERVERS

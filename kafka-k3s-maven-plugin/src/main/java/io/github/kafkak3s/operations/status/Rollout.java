@@ -23,7 +23,10 @@ public final class Rollout {
    */
   private static final Duration MOVE_PAUSE = Duration.ofSeconds(15);
 
-  /** A clock that tests can replace. The timeout includes the time spent querying the cluster. */
+  /**
+   * The source of time for the rollout timeout, which tests can replace. The timeout includes the
+   * time spent querying the cluster.
+   */
   interface Clock {
     Instant now();
 
@@ -156,8 +159,8 @@ public final class Rollout {
     KafkaState state = kafka.get();
     Moves moves = new Moves(committed, state);
     if (!state.topics().isKnown()) {
-      // Without the pods/exec permission, Kafka can never be queried. In that case, keep waiting
-      // only if a broker is being drained.
+      // If Kafka is slow or has no leader, keep waiting. Otherwise Kafka may never be queryable,
+      // for example without the pods/exec permission, so wait only if a broker is being drained.
       boolean isNeeded =
           state.isSlow() || state.isLeaderless() || !moves.declared().draining().isEmpty();
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();

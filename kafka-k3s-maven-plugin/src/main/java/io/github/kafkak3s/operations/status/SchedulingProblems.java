@@ -13,8 +13,8 @@ record SchedulingProblems(StatusContext context) {
   Problem diagnoseUnscheduledPod(PodState pod) {
     Optional<YamlNode> condition = PodState.condition(pod.object(), "PodScheduled");
     String message = condition.map(each -> each.textAt("message")).orElse("");
-    // Check PVCs first: after choosing a node, the scheduler sets the condition only once the
-    // volume is bound.
+    // Check the PVCs first, because after the scheduler has chosen a node, it does not update the
+    // PodScheduled condition until the volume is bound.
     Optional<Problem> claim = new VolumeProblems(context).diagnoseVolumes(pod);
     if (claim.isPresent()) {
       return claim.get();
@@ -39,8 +39,8 @@ record SchedulingProblems(StatusContext context) {
   }
 
   /**
-   * Removes the scheduler's reasons that do not apply to the node with the pod's volume. Repairing
-   * any other node would not help the pod.
+   * Removes from a scheduler message the reasons that do not apply to the Kubernetes node that
+   * holds the pod's volume. Repairing any other node would not help the pod.
    */
   private String withoutOtherNodes(String message, String node) {
     KubernetesNodes nodes = context.nodes();

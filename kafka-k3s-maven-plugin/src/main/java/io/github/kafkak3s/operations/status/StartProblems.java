@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * image, command or user.
  */
 record StartProblems(StatusContext context) {
-  /** The reasons of events that occur only after volumes and network are ready. */
+  /** The event reasons that occur only after a pod's volumes and network are ready. */
   private static final Set<String> PROGRESS = Set.of("Pulling", "Pulled", "Created", "Started");
 
   private static final Set<String> FAILURES = Set.of(
@@ -31,8 +31,9 @@ record StartProblems(StatusContext context) {
       "SignatureValidationFailed");
 
   /**
-   * Matches messages to skip, because an older event has the real cause or the error is transient.
-   * For example, a newly started kubelet has not cached ConfigMaps and Secrets yet.
+   * Matches event messages to ignore, either because an older event has the real cause or because
+   * the error is transient. For example, a kubelet that has just started has not cached ConfigMaps
+   * and Secrets yet.
    */
   private static final Pattern IGNORED_MESSAGES =
       Pattern.compile("^Unable to attach or mount|failed to sync \\w+ cache|not registered$");
@@ -73,7 +74,8 @@ record StartProblems(StatusContext context) {
     ErrorContext subject = new ErrorContext(context, pod, container.name());
     Optional<Event> secret =
         context.live().findLatestEvent(pod.object(), "FailedToRetrieveImagePullSecret");
-    // Between pull attempts, older kubelets report only the back-off.
+    // The message may be blank, because between pull attempts older kubelets report only the
+    // back-off and not its cause.
     String message = secret
         .map(Event::message)
         .orElseGet(() ->
@@ -93,8 +95,8 @@ record StartProblems(StatusContext context) {
   }
 
   /**
-   * Infers the cause from the objects that the pod mounts. Needed because Kubernetes deletes events
-   * after an hour.
+   * Infers why a pod does not start from the objects that it mounts. This is the fallback if there
+   * are no events, which Kubernetes deletes after an hour.
    */
   private Problem diagnoseWithoutEvents(PodState pod) {
     for (String map : pod.requiredObjects("ConfigMap")) {

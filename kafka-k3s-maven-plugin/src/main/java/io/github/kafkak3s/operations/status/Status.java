@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 public record Status(List<Problem> problems, String summary) {
   /**
-   * How long to delay the first output line for Kafka's response, so that it can report whether
-   * writes work.
+   * The maximum time to wait for Kafka's response before printing the first line, which reports
+   * whether clients can write.
    */
   private static final Duration FIRST_LINE_DELAY = Duration.ofSeconds(4);
 
@@ -52,8 +52,8 @@ public record Status(List<Problem> problems, String summary) {
         Background.endsWithin(Duration.between(Instant.now(), firstLine), context.tools());
     String source = queries.source();
     long ready = context.pods(PodState::isReady).size();
-    // If the API server rejected a reverted scale-up, more pods can be ready than the committed
-    // manifests declare.
+    // Use the larger count as the total, because more pods can be ready than the committed
+    // manifests declare if the API server rejected a scale-down.
     String replicas = ready + " of " + Math.max(ready, expectedPodCount(context)) + " pods ready";
     lines.accept(committed.name() + (source.isEmpty() ? "" : " in " + source) + ": "
         + (isEarly ? Writes.of(context).text() + "; " : "") + replicas);
@@ -154,7 +154,10 @@ public record Status(List<Problem> problems, String summary) {
         .orElse("–");
   }
 
-  /** Formats rows as a table with aligned columns. A header alone gives no lines. */
+  /**
+   * Formats rows as a table with aligned columns. Returns an empty list if there is only a header
+   * row.
+   */
   private static List<String> formatTable(List<List<String>> rows) {
     if (rows.size() < 2) {
       return List.of();

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
  *
  * @param live the objects in the namespace
  * @param certificates the cert-manager Certificates in the namespace
- * @param logs the pod logs
- * @param tools the state reported by Kafka, which arrives later than the other results
+ * @param tools the state reported by Kafka's tools, which arrives later than the other results
  * @param certificate a pod's PEM certificate and its certificate reload state; empty if the
- *     cert-manager Certificate is sufficient
- * @param queries runs further queries that only some problems need
- * @param denied the error output of the query for the namespace's objects
+ *     cert-manager Certificate provides enough information
+ * @param queries the client for additional queries that only some diagnoses need
+ * @param denied the error output from listing the namespace's objects, which names any forbidden
+ *     kinds
  * @param errors the errors of incomplete queries, such as a missing permission
  */
 record StatusContext(
@@ -52,7 +52,8 @@ record StatusContext(
    * Queries the cluster and waits for the API server's responses. The Kafka query continues in the
    * background.
    *
-   * @param begun receives a future for the API server queries once they have started
+   * @param begun a callback that is invoked once the API server queries have started, with a future
+   *     for their completion
    * @throws ClusterUnreachableException if the cluster does not respond
    */
   static StatusContext of(
@@ -141,7 +142,10 @@ record StatusContext(
             + "s\"");
   }
 
-  /** Returns whether kafka.yaml stops the cluster and all its pods are gone or terminating. */
+  /**
+   * Returns whether the cluster is declared as stopped in kafka.yaml and all its pods are gone or
+   * terminating.
+   */
   boolean isStopped() {
     return pods().stream().allMatch(PodState::isTerminating)
         && committed.selectKafkaResources().stream()
@@ -232,8 +236,8 @@ record StatusContext(
   }
 
   /**
-   * Returns whether only the tools fail to connect, because they read a Secret that Kafka rejected
-   * and does not use.
+   * Returns whether a TLS error affects only Kafka's CLI tools. This happens if the tools read an
+   * updated Secret that Kafka has rejected, while Kafka still uses its previous, valid certificate.
    */
   boolean isToolsOnlyFailure() {
     return kafka().hasTlsError()
@@ -242,9 +246,9 @@ record StatusContext(
   }
 
   /**
-   * Returns whether a running pod has loaded a newer certificate than the certificate that made a
-   * process fail. A pod gets the current Secret files when it is created, but gets later updates
-   * with a delay.
+   * Returns whether a running pod has loaded a newer certificate than the certificate that caused a
+   * process to fail. The check allows for the delay with which Secret updates reach an existing
+   * pod.
    */
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();
@@ -296,8 +300,8 @@ record StatusContext(
   }
 
   /**
-   * Returns whether a deleted pod should already be gone. The deletion timestamp includes the grace
-   * period.
+   * Returns whether a terminating pod should already be gone. Its deletion timestamp already
+   * includes the grace period.
    */
   boolean isOverdue(PodState pod) {
     return isOlder(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);

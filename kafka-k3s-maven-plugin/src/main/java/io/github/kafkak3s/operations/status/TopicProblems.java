@@ -112,9 +112,9 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
   }
 
   /**
-   * Reports partitions that restarted from an empty disk. Kafka's metadata does not record this
-   * loss, so it is reported only while the broker's log contains the evidence, and for at most a
-   * day.
+   * Reports partitions that lost their records because they restarted from an empty disk. Kafka's
+   * metadata does not record such a loss, so it is reported only while the broker's log contains
+   * the evidence, and for at most a day.
    */
   List<Problem> diagnoseLostRecords() {
     List<Problem> problems = new ArrayList<>();

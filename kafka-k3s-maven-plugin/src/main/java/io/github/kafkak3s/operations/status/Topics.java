@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 /**
  * The topics of the running cluster.
  *
- * @param isKnown whether Kafka has listed its topics; if so, a topic that is not here does not
+ * @param isKnown whether Kafka listed its topics; if true, a topic that is not listed does not
  *     exist
- * @param configs the config overrides, keyed by topic; absent for a topic without a header line
+ * @param configs the config overrides, keyed by topic; has no entry for a topic whose summary line
+ *     is missing from the output
  */
 record Topics(
     boolean isKnown, List<Partition> partitions, Map<String, Map<String, String>> configs) {
@@ -34,7 +35,10 @@ record Topics(
   private static final Pattern BROKERS =
       Pattern.compile("\\s((?:Adding |Removing )?Replicas|Isr|Elr): ?([0-9,]*)");
 
-  /** Matches the start of a config property. Values such as {@code compact,delete} have commas. */
+  /**
+   * Matches a comma that separates two config properties, but not a comma within a value such as
+   * {@code compact,delete}.
+   */
   private static final Pattern CONFIG_START = Pattern.compile(",(?=[a-z][\\w.]*=)");
 
   /** Parses the output of {@code kafka-topics --describe}, ignoring all other lines. */
@@ -83,7 +87,9 @@ record Topics(
         .toList();
   }
 
-  /** Returns whether the list is the full description, and not a selection of partitions. */
+  /**
+   * Returns whether the parsed output describes all partitions, as opposed to a filtered subset.
+   */
   boolean isComplete() {
     return isKnown && partitions.stream().map(Partition::topic).allMatch(configs::containsKey);
   }

@@ -3,7 +3,7 @@ package io.github.kafkak3s.operations.status;
 import java.util.stream.Stream;
 
 /**
- * A property of a problem that other parts of the diagnosis act on. A message template in
+ * A property of a problem that other parts of the diagnosis depend on. Each message template in
  * {@code causes.yaml} or {@code errors.yaml} lists its traits, and placeholders in the template's
  * help text can imply further traits.
  */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 record VolumeProblems(StatusContext context) {
   private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
 
-  /** Returns the problem of a pod's first PVC that is unbound or deleted. */
+  /** Returns the problem with the first unbound or deleted PVC of a pod, if there is such a PVC. */
   Optional<Problem> diagnoseVolumes(PodState pod) {
     return context
         .claimsOf(pod)

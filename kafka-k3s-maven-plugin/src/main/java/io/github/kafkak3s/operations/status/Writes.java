@@ -5,9 +5,10 @@ import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.List;
 
 /**
- * Whether clients can write, which is the first thing that {@code status} reports.
+ * A summary of whether clients can write, which is the first thing that {@code status} reports.
  *
- * @param isOutage whether some or all clients cannot write although the cluster is meant to run
+ * @param isOutage whether some or all clients cannot write although the cluster is supposed to be
+ *     running
  */
 record Writes(boolean isOutage, String text) {
   private static final String YES = "clients can write";
@@ -56,7 +57,8 @@ record Writes(boolean isOutage, String text) {
     }
     boolean hasMajority = context.controllers().hasMajority() || context.hasLeader();
     if (kafka.isLeaderless() || !hasMajority) {
-      // Without a controller the ISR cannot shrink, so writes wait for every in-sync replica.
+      // Without an active controller the ISR cannot shrink, so writes succeed only while every
+      // broker is running.
       String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
       return down == 0 ? new Writes(false, YES + " until a broker stops" + why) : outage(NO + why);
     }
@@ -66,7 +68,8 @@ record Writes(boolean isOutage, String text) {
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
-    // Pods stay ready for up to a minute after their Kubernetes node has failed.
+    // Do not trust the pod states if a Kubernetes node may be down, because its pods stay ready for
+    // up to a minute after it fails.
     boolean arePodsConclusive = down <= spare && kafka.unreachable().isEmpty() && !kafka.isSlow();
     String answer =
         kafka.clientError().isEmpty() ? "has not answered" : "rejected a new connection";

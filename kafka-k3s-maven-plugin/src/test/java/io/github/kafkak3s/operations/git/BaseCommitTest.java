@@ -56,7 +56,9 @@ class BaseCommitTest {
     assertBase("f".repeat(40), github(directory, "merge_group", "gh-readonly-queue/main/pr-1"));
   }
 
-  /** The first build, or a build without a push, has no previous commit. */
+  /**
+   * There is no previous commit in the first build, or in a build that was not triggered by a push.
+   */
   @Test
   void usesHeadWhenThereIsNoPreviousCommit() {
     assertBase("HEAD", gitlab("main", ZEROS));

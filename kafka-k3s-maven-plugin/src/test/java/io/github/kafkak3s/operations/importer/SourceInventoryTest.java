@@ -25,14 +25,14 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Checks, for every import case, that no object or value is dropped silently. A comment must name
- * each object. A comment must also name each value of a replaced object, or else changing the value
- * must change the result of the import.
+ * Checks that no import test case silently drops an object or a value. Every object must be named
+ * in a comment. Every value of a replaced object must either be named in a comment or affect the
+ * imported kafka.yaml.
  */
 class SourceInventoryTest {
   /**
-   * Matches the values that have no meaning once the plugin generates the objects: references
-   * between objects, and the bookkeeping of the API server and deployment tools.
+   * Matches the paths of values that become irrelevant once the plugin generates the objects:
+   * references between objects, and metadata added by the API server or deployment tools.
    */
   private static final Pattern WIRING = Pattern.compile(String.join(
       "|",
@@ -43,7 +43,8 @@ class SourceInventoryTest {
       ".*annotations\\.(kubectl\\.kubernetes\\.io/|checksum/|kompose\\.).*",
       ".*\\.ports\\[.*\\]\\.(name|containerPort|targetPort|protocol)",
       ".*\\.ports\\[(.*controller|9093)\\]\\.port",
-      // These listeners use client certificates, which imply TLS.
+      // The tls flag of these listeners has no effect on the import, because their client
+      // certificates imply TLS.
       ".*\\.listeners\\[(tls|nodes)\\]\\.tls",
       ".*\\.(containers|volumes)\\[[^\\]]*\\]\\.name"));
 

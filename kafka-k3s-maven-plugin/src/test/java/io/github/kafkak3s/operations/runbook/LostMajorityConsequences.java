@@ -76,7 +76,8 @@ class LostMajorityConsequences {
   }
 
   /**
-   * Starts at Kafka 4.2, because earlier releases need extra runbook commands for the second disk.
+   * Runs only on Kafka 4.2 and later, because earlier releases need extra runbook commands for the
+   * second disk.
    */
   @Reproduces(
       value = {},

@@ -22,7 +22,10 @@ class PvcDeletionAdviceTest {
   private static final Pattern DELETE_COMMAND =
       Pattern.compile("kubectl .*delete (\\S+,)?(pvc|pv|persistentvolume)");
 
-  /** Matches a link to the replica check, or a reclaim policy that keeps the files. */
+  /**
+   * Matches a precaution against data loss: a link to the replica check, or a reclaim policy that
+   * keeps the volume's files.
+   */
   private static final Pattern PRECAUTION = Pattern.compile(
       "#check-for-partitions-without-another-replica\\)|\"persistentVolumeReclaimPolicy\":\"Retain\"");
 

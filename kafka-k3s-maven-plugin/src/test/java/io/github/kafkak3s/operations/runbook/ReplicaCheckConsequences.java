@@ -13,7 +13,10 @@ import io.github.kafkak3s.lab.Reproduces;
 import io.github.kafkak3s.lab.Runbook;
 import java.util.List;
 
-/** Runs the check that precedes the deletion of a PVC, as documented, against real brokers. */
+/**
+ * Runs the documented replica check, which users perform before they delete a PVC, against real
+ * brokers.
+ */
 public class ReplicaCheckConsequences {
   private static final String SAFE = "Every partition is in sync on another broker.";
 
@@ -32,7 +35,8 @@ public class ReplicaCheckConsequences {
       client.createTopic("replicated", 2, 2);
       assertEquals(SAFE, kubectl.run(check).strip());
 
-      // Kafka places one of the two partitions on each broker.
+      // Kafka places one of the two partitions on each broker, so the check must list exactly one
+      // partition.
       client.createTopic("single", 2, 1);
       assertListsOneSingleReplicaPartition(kubectl.run(check));
 

@@ -233,7 +233,8 @@ public class RunbookConsequences {
       client.createTopic("orders", 2, 1);
       assertEquals(100, client.produce("orders", 100));
       second.stop();
-      // Kafka neither adds replicas nor moves the partition of the broker that has left.
+      // Kafka does not add replicas or move partitions by itself, so the partition on the departed
+      // broker is offline.
       List<LabClient.Partition> onSecond = client.partitions("orders").stream()
           .filter(partition -> partition.replicas().equals(Set.of(1)))
           .toList();

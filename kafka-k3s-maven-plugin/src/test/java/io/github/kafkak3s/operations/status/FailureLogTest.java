@@ -68,7 +68,10 @@ class FailureLogTest {
         """);
   }
 
-  /** Kafka 4.3.1 uses the voters from its metadata log, regardless of its configuration. */
+  /**
+   * The voters must be read from the log, because Kafka 4.3.1 takes them from its metadata log
+   * regardless of its configuration.
+   */
   @Test
   void readsVotersFromLastTransition() {
     assertEquals(List.of(0, 1, 2), new FailureLog("""

@@ -29,7 +29,8 @@ class KnownErrorTest {
   }
 
   /**
-   * Covers the messages before and since Kafka 4.1. A lab test reproduces them on a real broker.
+   * Covers the wording of the message both before and after Kafka 4.1 changed it. A lab test
+   * reproduces both messages on a real broker.
    */
   @ParameterizedTest
   @ValueSource(

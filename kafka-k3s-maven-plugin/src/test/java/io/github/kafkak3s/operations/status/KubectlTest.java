@@ -113,7 +113,7 @@ class KubectlTest {
     assertEquals(List.of("kafka-0"), pods);
   }
 
-  /** A pod may restart while it is being queried. */
+  /** The fallback is needed because a pod may restart while it is being queried. */
   @Test
   void fallsBackToNextBrokerWhenExecFails() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("smallest");
@@ -128,7 +128,10 @@ class KubectlTest {
     assertTrue(lines.contains("  quorum: leader kafka-0, 3 voters"), lines::toString);
   }
 
-  /** The client properties are passed on stdin, so that no file remains in the pod. */
+  /**
+   * The test reads the client properties from stdin, where they are passed so that no file is left
+   * in the pod.
+   */
   @Test
   void toolsUseBrokerCertificate() throws Exception {
     CommittedManifests committed = StatesTest.loadCommittedManifests("secured");
@@ -141,7 +144,8 @@ class KubectlTest {
   }
 
   /**
-   * Kafka's config providers reject the path of a certificate that is only mounted after a restart.
+   * Kafka's config providers reject a path that does not exist, such as a new listener's
+   * certificate in a pod that has not restarted yet.
    */
   @Test
   void toolsAllowOnlyBrokerCertificatePath() throws Exception {

@@ -50,8 +50,8 @@ class PodDeletionTest {
   }
 
   /**
-   * Checks each state by itself and during a rollout in which one pod is starting with an old
-   * revision.
+   * Checks each simulated state twice: on its own, and during a rollout in which one pod is
+   * starting with an old revision.
    */
   @Test
   void helpForSimulatedStatesDeletesNoRequiredPod() throws Exception {
@@ -78,8 +78,8 @@ class PodDeletionTest {
   }
 
   /**
-   * Checks the help against the pod states and the other problems, without using
-   * {@code PodDeletion}.
+   * Checks that the help messages are safe, given the pod states and the other problems. The check
+   * deliberately does not use {@code PodDeletion}.
    */
   private void check(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {

@@ -73,7 +73,7 @@ class RolloutTest {
         lines);
   }
 
-  /** The API server is unavailable while its node restarts. */
+  /** Covers an API server that is unavailable while its Kubernetes node restarts. */
   @Test
   void continuesWhileTheApiServerIsUnavailable() throws Exception {
     assertTrue(isRolledOut("smallest", Duration.ofMinutes(5), ONE, "", ALL));
@@ -140,13 +140,19 @@ class RolloutTest {
         List.of("Waiting for broker 100 to be unregistered", "kafka/kafka: rolled out"), lines);
   }
 
-  /** With three brokers and three replicas, a drain before a node replacement moves nothing. */
+  /**
+   * With three brokers and a replication factor of three, draining a broker cannot move any
+   * replica, because there is no spare broker.
+   */
   @Test
   void doesNotWaitForReplicasThatCannotMove() throws Exception {
     assertTrue(isRolledOut("controller-draining", Duration.ofSeconds(10), ALL));
   }
 
-  /** A failed Job does not run again, and status reports why it failed. */
+  /**
+   * Waiting would be pointless, because a failed Job does not run again. The status report explains
+   * the failure instead.
+   */
   @Test
   void doesNotWaitForAFailedJob() throws Exception {
     String failed =

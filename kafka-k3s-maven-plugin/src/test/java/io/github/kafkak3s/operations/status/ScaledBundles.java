@@ -36,7 +36,7 @@ final class ScaledBundles {
 
   /**
    * The input for a test bundle: a kafka.yaml, and an extra line for the provisioner's desired
-   * state that earlier commits would have added.
+   * state that simulates the effect of earlier commits.
    */
   private record Source(String kafkaYaml, String placement) {}
 

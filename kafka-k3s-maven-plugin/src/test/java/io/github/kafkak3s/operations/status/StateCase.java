@@ -28,26 +28,26 @@ import java.util.stream.Collectors;
  *   <li>{@code format}, {@code kafka}: the status of that container, which is not ready
  *   <li>{@code unscheduled}: the scheduler's message
  *   <li>{@code events}: maps with {@code reason}, {@code message} and {@code time}; {@code of}
- *       names another object than the affected pods, such as {@code StatefulSet/kafka}
+ *       attaches the event to another object, such as {@code StatefulSet/kafka}
  *   <li>{@code log}: the log of the unready container
  *   <li>{@code bundle}: the committed manifests, either a directory next to {@code states.yaml} or
  *       a golden bundle; defaults to {@code smallest}
- *   <li>{@code changes}: merge patches, keyed by object; null deletes the object, and a path after
- *       a space replaces a single value
+ *   <li>{@code changes}: merge patches, keyed by object; null deletes the object. To replace a
+ *       single value, append a space and its path to the key
  *   <li>{@code quorum}, {@code partitions}, {@code options}: the output of Kafka's tools
  *   <li>{@code cpu}: the Linux CPU statistics of all pods
  *   <li>{@code reports}: the reports of backups and restores, keyed like
  *       {@code kafka-0.backup.report}
  *   <li>{@code elsewhere}: the pods and StatefulSets in other namespaces
  *   <li>{@code secrets}: the table of Secrets
- *   <li>{@code existing}: the error of the query for objects of other kinds, such as routes
+ *   <li>{@code existing}: the error returned when checking for other objects, such as routes
  *   <li>{@code exec}: the error from {@code kubectl exec}, or {@code timeout}
  *   <li>{@code unreachable}: the pods whose Kubernetes node does not respond to the API server
  *   <li>{@code denied}: the resource that the user may not list, such as {@code configmaps}
  *   <li>{@code dns}: the Kubernetes nodes of the CoreDNS pods
  *   <li>{@code pem}: the pods' certificate, preceded by their certificate reload state
- *   <li>{@code older}: the pods use older defaults, where Kafka reads its certificate only at
- *       startup
+ *   <li>{@code older}: whether the pods use older defaults, with which Kafka reads its certificate
+ *       only at startup
  *   <li>{@code certificate}: the status of the cert-manager Certificate
  *   <li>{@code issuance}: the CertificateRequests and issuers, or the error of their query
  * </ul>
@@ -56,7 +56,7 @@ final class StateCase implements ClusterQueries {
   private static final String TIME = "2026-12-20T18:34:11Z";
   private static final String YOUNG = "2026-12-20T18:40:00Z";
 
-  /** The keys that still apply after the cluster has recovered from a state. */
+  /** The {@code states.yaml} keys that still apply after the cluster has recovered. */
   private static final Set<String> LINGERING_KEYS = Set.of("at", "events", "log");
 
   private final List<YamlNode> states;
