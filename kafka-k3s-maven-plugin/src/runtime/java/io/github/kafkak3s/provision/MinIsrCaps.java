@@ -14,10 +14,10 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Temporarily lowers {@code min.insync.replicas} during a move, so that topics with fewer replicas
- * than that minimum stay writable.
+ * Temporarily lowers {@code min.insync.replicas} during a reassignment, so that topics with fewer
+ * replicas than that setting stay writable.
  *
- * <p>Kafka caps the minimum at the number of replicas, but counts a new replica as soon as copying
+ * <p>Kafka caps the setting at the number of replicas, but counts a new replica as soon as copying
  * starts. Writes with {@code acks=all} would then fail until copying ends, so this class sets the
  * capped value as a topic override during the move.
  *
