@@ -51,16 +51,16 @@ public final class FuzzRun {
    * @param name the name of the fuzz target; failing inputs are saved in
    *     {@code target/fuzz/<name>-failed}
    */
-  public FuzzRun(String name, Step trial, InputWriter files) {
-    this(name, DEFAULT_TIMEOUT, trial, files);
+  public FuzzRun(String name, Step target, InputWriter inputWriter) {
+    this(name, DEFAULT_TIMEOUT, target, inputWriter);
   }
 
   /** Starts a watchdog for the calling thread, with a custom CPU time limit per input. */
-  public FuzzRun(String name, Duration timeout, Step trial, InputWriter files) {
+  public FuzzRun(String name, Duration timeout, Step target, InputWriter inputWriter) {
     this.name = name;
     this.timeout = timeout;
-    this.trial = trial;
-    this.files = files;
+    this.trial = target;
+    this.files = inputWriter;
     Thread watch = new Thread(this::watch, "cpu-limit");
     watch.setDaemon(true);
     watch.start();
@@ -84,7 +84,7 @@ public final class FuzzRun {
   }
 
   /** Prints the final input count and timings. */
-  public void end() {
+  public void printSummary() {
     printProgress();
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.Arguments;
  * to trigger more than a few mutations.
  */
 public final class Seeds {
-  private static final int INPUTS = 100;
+  private static final int SEED_COUNT = 100;
 
   private Seeds() {}
 
@@ -21,6 +21,6 @@ public final class Seeds {
           random.nextBytes(bytes);
           return Arguments.of((Object) bytes);
         })
-        .limit(INPUTS);
+        .limit(SEED_COUNT);
   }
 }

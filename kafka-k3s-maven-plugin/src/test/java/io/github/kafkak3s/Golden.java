@@ -69,8 +69,8 @@ public final class Golden {
     }
   }
 
-  private static String unifiedDiff(Path name, String expected, String found) {
-    return LineDiff.unifiedDiff(name.toString(), expected.getBytes(UTF_8), "found", found).stream()
+  private static String unifiedDiff(Path name, String expected, String actual) {
+    return LineDiff.unifiedDiff(name.toString(), expected.getBytes(UTF_8), "found", actual).stream()
         .map(line -> line + "\n")
         .collect(Collectors.joining());
   }

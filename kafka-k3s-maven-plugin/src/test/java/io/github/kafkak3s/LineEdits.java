@@ -37,9 +37,9 @@ public final class LineEdits {
    */
   private static final Pattern KEY = Pattern.compile(" *(- )?([^ :={]+[:=]|\\{name: [^,}]+,)");
 
-  private static final String REST = "…";
-  private static final String ALL = "-…";
-  private static final String MORE = ALL + " ";
+  private static final String ELLIPSIS = "…";
+  private static final String REMOVE_ALL = "-…";
+  private static final String REMOVE_COUNT_PREFIX = REMOVE_ALL + " ";
 
   private final List<String> old;
   private final List<String> now;
@@ -49,12 +49,12 @@ public final class LineEdits {
   /** The index in the old text just after the last line that an edit referred to. */
   private int nextOldLine;
 
-  private LineEdits(List<String> old, List<String> now) {
-    this.old = old;
-    this.now = now;
-    common = new int[old.size() + 1][now.size() + 1];
-    for (int i = old.size() - 1; i >= 0; i--) {
-      for (int j = now.size() - 1; j >= 0; j--) {
+  private LineEdits(List<String> oldLines, List<String> newLines) {
+    this.old = oldLines;
+    this.now = newLines;
+    common = new int[oldLines.size() + 1][newLines.size() + 1];
+    for (int i = oldLines.size() - 1; i >= 0; i--) {
+      for (int j = newLines.size() - 1; j >= 0; j--) {
         common[i][j] =
             isSame(i, j) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
       }
@@ -62,8 +62,8 @@ public final class LineEdits {
   }
 
   /** Computes the edits between two texts, based on their longest common subsequence of lines. */
-  public static List<String> of(String old, String now) {
-    return new LineEdits(lines(old), lines(now)).edits();
+  public static List<String> of(String oldText, String newText) {
+    return new LineEdits(lines(oldText), lines(newText)).edits();
   }
 
   public static String apply(String text, List<String> edits) {
@@ -75,13 +75,13 @@ public final class LineEdits {
       String line = edit.substring(1);
       if (edit.startsWith("+")) {
         now.add(line);
-      } else if (edit.equals(ALL)) {
+      } else if (edit.equals(REMOVE_ALL)) {
         isGoing = true;
-      } else if (edit.startsWith(MORE)) {
-        at += Integer.parseInt(edit.substring(MORE.length()));
+      } else if (edit.startsWith(REMOVE_COUNT_PREFIX)) {
+        at += Integer.parseInt(edit.substring(REMOVE_COUNT_PREFIX.length()));
       } else {
         boolean isSet = edit.startsWith("=");
-        String wanted = isSet ? key(line) + REST : withoutExpectation(line);
+        String wanted = isSet ? key(line) + ELLIPSIS : withoutExpectation(line);
         int from = at;
         while (at < old.size() && !matchesLine(old.get(at), wanted)) {
           at++;
@@ -109,10 +109,10 @@ public final class LineEdits {
     return at < 0 ? line : line.substring(0, at).stripTrailing();
   }
 
-  private static boolean matchesLine(String line, String wanted) {
-    return wanted.endsWith(REST)
-        ? line.startsWith(wanted.substring(0, wanted.length() - 1))
-        : line.equals(wanted);
+  private static boolean matchesLine(String line, String pattern) {
+    return pattern.endsWith(ELLIPSIS)
+        ? line.startsWith(pattern.substring(0, pattern.length() - 1))
+        : line.equals(pattern);
   }
 
   private static List<String> lines(String text) {
@@ -151,10 +151,12 @@ public final class LineEdits {
         && (j == now.size() || common[i + 1][j] >= common[i][j + 1]);
   }
 
-  private void emit(int from, int to, List<String> come) {
+  private void emit(int from, int to, List<String> addedLines) {
     int set = 0;
-    while (from + set < to && set < come.size() && isReplacementByKey(from + set, come.get(set))) {
-      edits.add("=" + come.get(set));
+    while (from + set < to
+        && set < addedLines.size()
+        && isReplacementByKey(from + set, addedLines.get(set))) {
+      edits.add("=" + addedLines.get(set));
       nextOldLine = from + ++set;
     }
     boolean isLong = to - from - set > MAX_LISTED_REMOVALS;
@@ -162,24 +164,24 @@ public final class LineEdits {
       emit('-', i);
     }
     if (isLong) {
-      edits.add(MORE + (to - from - set - 1));
+      edits.add(REMOVE_COUNT_PREFIX + (to - from - set - 1));
       nextOldLine = to;
     }
     if (nextOldLine < to || from == to && nextOldLine < from) {
       emit(' ', to - 1);
     }
-    come.subList(set, come.size()).forEach(line -> edits.add("+" + line));
+    addedLines.subList(set, addedLines.size()).forEach(line -> edits.add("+" + line));
   }
 
   /** Returns whether a line can be written as a replacement of the next line with the same key. */
-  private boolean isReplacementByKey(int at, String line) {
+  private boolean isReplacementByKey(int oldIndex, String line) {
     String key = key(line);
     return !key.isEmpty()
         && IntStream.range(nextOldLine, old.size())
                 .filter(i -> old.get(i).startsWith(key))
                 .findFirst()
                 .orElse(-1)
-            == at;
+            == oldIndex;
   }
 
   private static String key(String line) {
@@ -191,7 +193,7 @@ public final class LineEdits {
    * Emits an edit for a line, preceded by as many anchor lines as are needed to locate it
    * unambiguously.
    */
-  private void emit(char how, int line) {
+  private void emit(char operator, int line) {
     int same = old.subList(0, line).lastIndexOf(old.get(line));
     if (same >= nextOldLine) {
       int before = line - 1;
@@ -200,7 +202,7 @@ public final class LineEdits {
       }
       emit(' ', before);
     }
-    edits.add(how + old.get(line));
+    edits.add(operator + old.get(line));
     nextOldLine = line + 1;
   }
 }

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
  * listed last.
  */
 public final class LinePatch {
-  private static final String FILE = "== ";
-  private static final String GONE = "== no ";
-  private static final String LIKE = " like ";
+  private static final String FILE_HEADING = "== ";
+  private static final String REMOVED_FILE_HEADING = "== no ";
+  private static final String BASE_FILE_SEPARATOR = " like ";
 
   private LinePatch() {}
 
   /** Computes the patch from the old files to the new files. */
-  public static String of(Map<String, String> old, SortedMap<String, String> now) {
-    return of(old, Map.of(), now);
+  public static String of(Map<String, String> oldFiles, SortedMap<String, String> newFiles) {
+    return of(oldFiles, Map.of(), newFiles);
   }
 
   /**
@@ -30,32 +30,37 @@ public final class LinePatch {
    * additional files.
    */
   public static String of(
-      Map<String, String> old, Map<String, String> further, SortedMap<String, String> now) {
+      Map<String, String> oldFiles,
+      Map<String, String> additionalFiles,
+      SortedMap<String, String> newFiles) {
     StringBuilder patch = new StringBuilder();
-    SortedMap<String, String> known = new TreeMap<>(further);
-    known.putAll(old);
-    now.forEach((name, text) -> {
-      if (!text.equals(old.get(name))) {
-        patch.append(FILE).append(name).append(diffAgainstMostSimilarFile(name, text, known));
+    SortedMap<String, String> known = new TreeMap<>(additionalFiles);
+    known.putAll(oldFiles);
+    newFiles.forEach((name, text) -> {
+      if (!text.equals(oldFiles.get(name))) {
+        patch
+            .append(FILE_HEADING)
+            .append(name)
+            .append(diffAgainstMostSimilarFile(name, text, known));
       }
       known.put(name, text);
     });
-    old.keySet().stream()
-        .filter(name -> !now.containsKey(name))
-        .forEach(name -> patch.append(GONE).append(name).append('\n'));
+    oldFiles.keySet().stream()
+        .filter(name -> !newFiles.containsKey(name))
+        .forEach(name -> patch.append(REMOVED_FILE_HEADING).append(name).append('\n'));
     return patch.toString();
   }
 
   private static String diffAgainstMostSimilarFile(
-      String name, String text, SortedMap<String, String> known) {
+      String name, String text, SortedMap<String, String> candidateFiles) {
     List<String> fewest = LineEdits.of("", text);
-    String like = LIKE + "nothing";
-    for (Map.Entry<String, String> other : known.entrySet()) {
+    String like = BASE_FILE_SEPARATOR + "nothing";
+    for (Map.Entry<String, String> other : candidateFiles.entrySet()) {
       if (kind(other.getKey()).equals(kind(name))) {
         List<String> edits = LineEdits.of(other.getValue(), text);
         if (edits.size() < fewest.size()) {
           fewest = edits;
-          like = other.getKey().equals(name) ? "" : LIKE + other.getKey();
+          like = other.getKey().equals(name) ? "" : BASE_FILE_SEPARATOR + other.getKey();
         }
       }
     }
@@ -70,20 +75,20 @@ public final class LinePatch {
     return name.replaceFirst(".*[-/]\\d*", "");
   }
 
-  public static SortedMap<String, String> apply(Map<String, String> old, String patch) {
-    SortedMap<String, String> now = new TreeMap<>(old);
+  public static SortedMap<String, String> apply(Map<String, String> oldFiles, String patch) {
+    SortedMap<String, String> now = new TreeMap<>(oldFiles);
     List<String> lines = patch.lines().toList();
     int at = 0;
     while (at < lines.size()) {
       String heading = lines.get(at++);
       List<String> edits = new ArrayList<>();
-      while (at < lines.size() && !lines.get(at).startsWith(FILE)) {
+      while (at < lines.size() && !lines.get(at).startsWith(FILE_HEADING)) {
         edits.add(lines.get(at++));
       }
-      if (heading.startsWith(GONE)) {
-        now.remove(heading.substring(GONE.length()));
+      if (heading.startsWith(REMOVED_FILE_HEADING)) {
+        now.remove(heading.substring(REMOVED_FILE_HEADING.length()));
       } else {
-        String[] names = heading.substring(FILE.length()).split(LIKE);
+        String[] names = heading.substring(FILE_HEADING.length()).split(BASE_FILE_SEPARATOR);
         String like = now.getOrDefault(names[names.length - 1], "");
         now.put(names[0], LineEdits.apply(like, edits));
       }

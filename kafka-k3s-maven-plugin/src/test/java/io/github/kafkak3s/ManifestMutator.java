@@ -20,8 +20,8 @@ public final class ManifestMutator {
    * @param rules the rule ids and slugs to use in suppression comments
    */
   public ManifestMutator(Collection<String> donors, List<String> rules) {
-    texts = new TextMutator(List.copyOf(donors), OddValues.WORDS);
-    trees = new TreeMutator(donors.stream().map(Tree::parse).toList(), texts, OddValues.WORDS);
+    texts = new TextMutator(List.copyOf(donors), OddValues.VALUES);
+    trees = new TreeMutator(donors.stream().map(Tree::parse).toList(), texts, OddValues.VALUES);
     comments = comments(rules);
   }
 

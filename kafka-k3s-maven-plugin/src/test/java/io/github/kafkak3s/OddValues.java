@@ -10,7 +10,7 @@ public final class OddValues {
   private static final String DIGITS = "9".repeat(400);
 
   /** The unusual values, as raw YAML text. */
-  public static final List<String> WORDS = List.of(
+  public static final List<String> VALUES = List.of(
       "",
       "~",
       "[]",

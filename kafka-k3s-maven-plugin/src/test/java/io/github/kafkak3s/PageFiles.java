@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 
 /** Extracts the example files from a documentation page, as a reader would copy them. */
 public final class PageFiles {
-  private static final Pattern BLOCK =
+  private static final Pattern CODE_BLOCK =
       Pattern.compile("^```[a-z]+\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
-  private static final Pattern NAME = Pattern.compile("# (\\S+\\.yaml)\n");
+  private static final Pattern FILE_NAME_COMMENT = Pattern.compile("# (\\S+\\.yaml)\n");
   private static final Pattern JAVA_CLASS =
       Pattern.compile("^public class (\\w+)", Pattern.MULTILINE);
 
@@ -42,10 +42,10 @@ public final class PageFiles {
   public static Map<String, String> of(Path page) throws IOException {
     String text = Files.readString(page).replace("\r\n", "\n");
     Map<String, String> files = new TreeMap<>();
-    Matcher block = BLOCK.matcher(text);
+    Matcher block = CODE_BLOCK.matcher(text);
     while (block.find()) {
       String content = block.group(1);
-      Matcher name = NAME.matcher(content);
+      Matcher name = FILE_NAME_COMMENT.matcher(content);
       Matcher javaClass = JAVA_CLASS.matcher(content);
       if (content.startsWith("apiVersion: kafka-k3s/")) {
         files.put("kafka.yaml", content);

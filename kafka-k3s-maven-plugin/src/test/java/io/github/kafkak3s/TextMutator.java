@@ -19,14 +19,14 @@ public final class TextMutator {
    * Creates a mutator.
    *
    * @param donors the texts to copy fragments from
-   * @param words the replacement values
+   * @param replacementValues the replacement values
    */
-  public TextMutator(List<String> donors, List<String> words) {
+  public TextMutator(List<String> donors, List<String> replacementValues) {
     this.donors = donors.stream()
         .map(donor -> donor.lines().toList())
         .filter(lines -> !lines.isEmpty())
         .toList();
-    this.words = List.copyOf(words);
+    this.words = List.copyOf(replacementValues);
   }
 
   public String mutate(String text, Choices choices) {
@@ -74,27 +74,27 @@ public final class TextMutator {
   }
 
   /** Inserts a block, re-indented to match the line at that position. */
-  private static void insert(List<String> lines, int at, List<String> block) {
+  private static void insert(List<String> lines, int lineIndex, List<String> block) {
     if (block.isEmpty() || lines.size() + block.size() > MAX_LINES) {
       return;
     }
     int from = indentation(block.get(0));
-    int to = at < lines.size() ? indentation(lines.get(at)) : from;
+    int to = lineIndex < lines.size() ? indentation(lines.get(lineIndex)) : from;
     List<String> moved = block.stream()
         .map(line -> to >= from
             ? " ".repeat(to - from) + line
             : line.substring(Math.min(from - to, indentation(line))))
         .toList();
-    lines.addAll(at, moved);
+    lines.addAll(lineIndex, moved);
   }
 
-  private static List<String> indentedBlockAt(List<String> lines, int at) {
-    int end = at + 1;
-    int indentation = indentation(lines.get(at));
+  private static List<String> indentedBlockAt(List<String> lines, int lineIndex) {
+    int end = lineIndex + 1;
+    int indentation = indentation(lines.get(lineIndex));
     while (end < lines.size() && indentation(lines.get(end)) > indentation) {
       end++;
     }
-    return lines.subList(at, end);
+    return lines.subList(lineIndex, end);
   }
 
   private static int indentation(String line) {

@@ -26,7 +26,7 @@ final class Tree {
     TEXT
   }
 
-  private static final Pattern JSON_WORD =
+  private static final Pattern JSON_LITERAL =
       Pattern.compile("-?[0-9]+|true|false|null|\".*\"|\\[.*|\\{.*", Pattern.DOTALL);
 
   Kind kind;
@@ -206,7 +206,7 @@ final class Tree {
     Tree copy = new Tree(kind);
     copy.key = key;
     copy.text = text;
-    if (kind == Kind.WORD && !JSON_WORD.matcher(text).matches()) {
+    if (kind == Kind.WORD && !JSON_LITERAL.matcher(text).matches()) {
       copy.kind = Kind.TEXT;
     }
     children.forEach(child -> copy.children.add(child.forJson()));

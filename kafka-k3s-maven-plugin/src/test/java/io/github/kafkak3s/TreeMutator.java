@@ -16,8 +16,8 @@ import java.util.TreeMap;
 public final class TreeMutator {
   private static final int MAX_EDITS = 6;
   private static final int MAX_VALUES = 3_000;
-  private static final int LARGEST_PART = 60;
-  private static final List<Integer> TIMES = List.of(2, 20, 300);
+  private static final int MAX_FRAGMENT_SIZE = 60;
+  private static final List<Integer> REPEAT_COUNTS = List.of(2, 20, 300);
 
   private static final List<String> CHARACTERS = List.of(
       "\0",
@@ -62,7 +62,7 @@ public final class TreeMutator {
   private final TreeMap<String, List<Tree>> below = new TreeMap<>();
 
   /** The position of a value in its parent map or list. */
-  private record Spot(Tree parent, int index) {
+  private record Position(Tree parent, int index) {
     Tree value() {
       return parent.children.get(index);
     }
@@ -72,21 +72,22 @@ public final class TreeMutator {
    * Creates a mutator.
    *
    * @param donors the manifests to copy fragments from
-   * @param texts the mutator for multi-line strings
-   * @param words the replacement values
+   * @param textMutator the mutator for multi-line strings
+   * @param replacementValues the replacement values
    */
-  TreeMutator(List<Tree> donors, TextMutator texts, List<String> words) {
-    this.texts = texts;
-    this.words = List.copyOf(words);
+  TreeMutator(List<Tree> donors, TextMutator textMutator, List<String> replacementValues) {
+    this.texts = textMutator;
+    this.words = List.copyOf(replacementValues);
     Set<String> seen = new HashSet<>();
     donors.forEach(donor -> indexDonorFragments("", donor, seen));
   }
 
-  private void indexDonorFragments(String place, Tree parent, Set<String> seen) {
+  private void indexDonorFragments(String parentKey, Tree parent, Set<String> seen) {
     for (Tree child : parent.children) {
-      String childPlace = child.key.isEmpty() ? place : child.key;
-      if (child.size() <= LARGEST_PART && seen.add(place + " " + child.key + child.toJson())) {
-        below.computeIfAbsent(place, key -> new ArrayList<>()).add(child);
+      String childPlace = child.key.isEmpty() ? parentKey : child.key;
+      if (child.size() <= MAX_FRAGMENT_SIZE
+          && seen.add(parentKey + " " + child.key + child.toJson())) {
+        below.computeIfAbsent(parentKey, key -> new ArrayList<>()).add(child);
         if (!child.key.isEmpty()) {
           byKey.computeIfAbsent(child.key, key -> new ArrayList<>()).add(child);
         }
@@ -98,7 +99,7 @@ public final class TreeMutator {
   void mutate(Tree documents, Choices choices) {
     int edits = 1 + choices.nextIntBelow(MAX_EDITS);
     for (int i = 0; i < edits; i++) {
-      List<Spot> spots = new ArrayList<>();
+      List<Position> spots = new ArrayList<>();
       collect(documents, spots);
       if (!spots.isEmpty() && spots.size() < MAX_VALUES) {
         edit(spots, spots.get(choices.nextIntBelow(spots.size())), choices);
@@ -106,14 +107,14 @@ public final class TreeMutator {
     }
   }
 
-  private static void collect(Tree parent, List<Spot> spots) {
+  private static void collect(Tree parent, List<Position> spots) {
     for (int i = 0; i < parent.children.size(); i++) {
-      spots.add(new Spot(parent, i));
+      spots.add(new Position(parent, i));
       collect(parent.children.get(i), spots);
     }
   }
 
-  private void edit(List<Spot> spots, Spot spot, Choices choices) {
+  private void edit(List<Position> spots, Position spot, Choices choices) {
     Tree value = spot.value();
     List<Tree> siblings = spot.parent.children;
     switch (choices.nextIntBelow(20)) {
@@ -187,8 +188,8 @@ public final class TreeMutator {
     return word.isEmpty() || word.startsWith("&") || word.startsWith("|") ? "\"\"" : word;
   }
 
-  private static void enlarge(Spot spot, Choices choices) {
-    int times = choices.of(TIMES);
+  private static void enlarge(Position spot, Choices choices) {
+    int times = choices.of(REPEAT_COUNTS);
     Tree value = spot.value();
     int size = value.size();
     switch (choices.nextIntBelow(3)) {

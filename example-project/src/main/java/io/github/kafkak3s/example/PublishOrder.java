@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Publishes one order from the command line: {@code PublishOrder <order> <customer> <cents>}. */
 public final class PublishOrder {
   /** The client config file, mounted from the Secret {@code orders-user-shop}. */
-  private static final String CLIENT = "/etc/kafka-client/client.properties";
+  private static final String DEFAULT_CLIENT_CONFIG = "/etc/kafka-client/client.properties";
 
   private PublishOrder() {}
 
@@ -24,8 +24,8 @@ public final class PublishOrder {
     }
     OrderCreated event = new OrderCreated(args[0], args[1], Long.parseLong(args[2]), Instant.now());
     Properties client = new Properties();
-    try (Reader in =
-        Files.newBufferedReader(Path.of(System.getenv().getOrDefault("KAFKA_CLIENT", CLIENT)))) {
+    try (Reader in = Files.newBufferedReader(
+        Path.of(System.getenv().getOrDefault("KAFKA_CLIENT", DEFAULT_CLIENT_CONFIG)))) {
       client.load(in);
     }
     try (OrderEvents events = new OrderEvents(

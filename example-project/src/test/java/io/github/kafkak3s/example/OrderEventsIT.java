@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 class OrderEventsIT {
   private static final int ORDERS = 1_000;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
   void losesNoOrderWhenABrokerIsKilled() throws Exception {
@@ -99,7 +99,7 @@ class OrderEventsIT {
 
   private static Set<String> read() throws IOException {
     Set<String> orders = new HashSet<>();
-    Instant end = Instant.now().plus(LIMIT);
+    Instant end = Instant.now().plus(TIMEOUT);
     Properties billing = client("billing");
     billing.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest"));
     try (KafkaConsumer<String, String> consumer =

@@ -23,7 +23,7 @@ class ImportFuzz {
 
   @AfterAll
   static void end() {
-    run.end();
+    run.printSummary();
   }
 
   @MethodSource("io.github.kafkak3s.Seeds#bytes")

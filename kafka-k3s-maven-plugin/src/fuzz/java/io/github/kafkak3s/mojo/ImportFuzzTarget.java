@@ -40,7 +40,7 @@ final class ImportFuzzTarget {
       strimzi.add(
           Files.readString(CaseFiles.groupDirectory("import").resolve(name).resolve("kafka.yaml")));
     }
-    mutator = new TextMutator(strimzi, OddValues.WORDS);
+    mutator = new TextMutator(strimzi, OddValues.VALUES);
   }
 
   /** Imports the manifests generated from a fuzz input and checks the result. */

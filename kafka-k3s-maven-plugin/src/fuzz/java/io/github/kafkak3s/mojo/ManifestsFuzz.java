@@ -19,7 +19,7 @@ class ManifestsFuzz {
 
   @AfterAll
   static void end() {
-    run.end();
+    run.printSummary();
   }
 
   @MethodSource("io.github.kafkak3s.Seeds#bytes")

@@ -20,7 +20,7 @@ class PodsFuzz {
 
   @AfterAll
   static void end() {
-    run.end();
+    run.printSummary();
   }
 
   @MethodSource("io.github.kafkak3s.Seeds#bytes")

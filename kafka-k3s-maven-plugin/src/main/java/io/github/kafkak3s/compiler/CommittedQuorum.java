@@ -22,13 +22,13 @@ final class CommittedQuorum {
   private static final Pattern CONFIG = Pattern.compile("(?m)^ {2}(\\S+)\\.properties: \\|$"
       + "|^ {4}controller\\.quorum\\.(voters|bootstrap\\.servers)=(\\S+)$");
 
-  private static final Pattern REPLICAS =
+  private static final Pattern DEFAULT_FACTOR_LINE =
       Pattern.compile("(?m)^ {4}default\\.replication\\.factor=(\\d{1,9})$");
 
-  private static final Pattern REPLICATED = Pattern.compile("(?m)^ {4}replicate \\* ");
+  private static final Pattern REPLICATE_LINE = Pattern.compile("(?m)^ {4}replicate \\* ");
 
-  private static final String POLICY = "\n  format.policy: ";
-  private static final String PROGRAM = "\n  node.jar: ";
+  private static final String FORMAT_POLICY_KEY = "\n  format.policy: ";
+  private static final String NODE_JAR_KEY = "\n  node.jar: ";
 
   private static final Pattern IMAGE = Pattern.compile("(?m)^ +(?:- )?image: \"?([^\\s\"]+)\"?$");
 
@@ -39,13 +39,14 @@ final class CommittedQuorum {
    *
    * @param allConfigMaps all ConfigMaps of the committed cluster, including those of node pools
    *     that were removed from kafka.yaml
-   * @param isRenewed whether the bundle adopts all current defaults that need no pod restart
+   * @param adoptsCurrentDefaults whether the bundle adopts all current defaults that need no pod
+   *     restart
    */
   static FormedQuorum read(
       Collection<String> configMaps,
       Collection<String> allConfigMaps,
       Collection<String> statefulSets,
-      boolean isRenewed) {
+      boolean adoptsCurrentDefaults) {
     List<String> data = new ArrayList<>();
     for (String map : configMaps) {
       int end = map.indexOf("\nbinaryData:\n");
@@ -67,18 +68,19 @@ final class CommittedQuorum {
       }
     }
     int replicas = data.stream()
-        .flatMap(map -> REPLICAS.matcher(map).results())
+        .flatMap(map -> DEFAULT_FACTOR_LINE.matcher(map).results())
         .mapToInt(factor -> Integer.parseInt(factor.group(1)))
         .max()
         .orElse(Integer.MAX_VALUE);
-    boolean isReplicated = data.stream().anyMatch(map -> REPLICATED.matcher(map).find());
+    boolean isReplicated =
+        data.stream().anyMatch(map -> REPLICATE_LINE.matcher(map).find());
     Set<String> images = new HashSet<>();
     for (String set : statefulSets) {
       IMAGE.matcher(set).results().forEach(image -> images.add(image.group(1)));
     }
-    boolean isGuardedByPolicy = !isRenewed
-        && configMaps.stream().anyMatch(map -> map.contains(POLICY))
-        && configMaps.stream().noneMatch(map -> map.contains(PROGRAM));
+    boolean isGuardedByPolicy = !adoptsCurrentDefaults
+        && configMaps.stream().anyMatch(map -> map.contains(FORMAT_POLICY_KEY))
+        && configMaps.stream().noneMatch(map -> map.contains(NODE_JAR_KEY));
     return new FormedQuorum(
         voters,
         isDynamic,

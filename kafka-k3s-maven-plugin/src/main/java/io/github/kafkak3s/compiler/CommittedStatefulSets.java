@@ -48,7 +48,7 @@ record CommittedStatefulSets(
   private static final String CONFIG_MAP = "-configmap.yaml";
   private static final String HEADER = Ownership.HEADER + "\n";
   private static final Comparator<Defaults> OLDEST_FIRST =
-      Comparator.comparing(Defaults::level).thenComparing(Defaults::formed);
+      Comparator.comparing(Defaults::level).thenComparing(Defaults::initialLevel);
 
   /**
    * Finds the committed StatefulSets of a cluster. If the cluster's environment was renamed or

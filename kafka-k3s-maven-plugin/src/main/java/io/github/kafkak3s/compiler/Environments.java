@@ -136,18 +136,20 @@ final class Environments {
    * Prefixes a finding's message with environment names, if the finding is in the part of
    * kafka.yaml that all environments share but affects only some of them.
    */
-  private Finding withEnvironmentNames(List<String> some, Finding finding) {
-    boolean isNamed =
-        advice.isShared(finding) && some.size() < advice.environments().size();
+  private Finding withEnvironmentNames(List<String> affectedEnvironments, Finding finding) {
+    boolean isNamed = advice.isShared(finding)
+        && affectedEnvironments.size() < advice.environments().size();
     Finding named = isNamed
         ? new Finding(
             finding.rule(),
             finding.severity(),
             finding.place(),
             "in environment %s: %s"
-                .formatted(EnvironmentAdvice.joinNames(some, some.size()), finding.message()),
+                .formatted(
+                    EnvironmentAdvice.joinNames(affectedEnvironments, affectedEnvironments.size()),
+                    finding.message()),
             finding.help())
         : finding;
-    return advice.limitHelpToEnvironments(named, some, some.size());
+    return advice.limitHelpToEnvironments(named, affectedEnvironments, affectedEnvironments.size());
   }
 }

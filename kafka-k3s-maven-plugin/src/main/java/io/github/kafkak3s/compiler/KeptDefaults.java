@@ -116,16 +116,21 @@ final class KeptDefaults {
    * Renders a cluster again with other defaults. If that fails, returns empty and adds the reason
    * to the notes of the existing rendering.
    *
-   * @param what the name of the new defaults, for the note
+   * @param description the name of the new defaults, for the note
    */
   private Optional<Rendering> tryRenderWith(
-      Defaults defaults, String what, Rendering now, CommittedStatefulSets committed) {
-    Rendering next = Rendering.of(now.file(), defaults, committed.accepted(), catalogues);
+      Defaults defaults,
+      String description,
+      Rendering currentRendering,
+      CommittedStatefulSets committed) {
+    Rendering next =
+        Rendering.of(currentRendering.file(), defaults, committed.accepted(), catalogues);
     for (Finding error : next.findings().sorted()) {
       if (error.severity() == Severity.ERROR) {
-        now.notes()
+        currentRendering
+            .notes()
             .add("%s would come with this change, but kafka.yaml does not fit: line %s: %s"
-                .formatted(what, error.place().line(), error.message()));
+                .formatted(description, error.place().line(), error.message()));
         return Optional.empty();
       }
     }

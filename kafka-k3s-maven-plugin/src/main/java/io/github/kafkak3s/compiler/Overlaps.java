@@ -41,17 +41,17 @@ final class Overlaps {
    * Records the node ports and K3s ServiceLB ports of a Service. Each such port can be used only
    * once per Kubernetes cluster, because every Kubernetes node listens on it.
    */
-  private static void addPorts(Map<?, ?> spec, Set<String> own) {
+  private static void addPorts(Map<?, ?> spec, Set<String> resources) {
     if (spec.get("ports") instanceof List<?> ports) {
       boolean isOfNodes =
           "LoadBalancer".equals(spec.get("type")) && spec.get("loadBalancerClass") == null;
       for (Object each : ports) {
         if (each instanceof Map<?, ?> port) {
           if (port.get("nodePort") != null) {
-            own.add("node port " + port.get("nodePort"));
+            resources.add("node port " + port.get("nodePort"));
           }
           if (isOfNodes) {
-            own.add("load balancer port " + port.get("port"));
+            resources.add("load balancer port " + port.get("port"));
           }
         }
       }
@@ -71,9 +71,9 @@ final class Overlaps {
     return lines;
   }
 
-  private static String message(List<String> directories, List<String> same) {
+  private static String message(List<String> directories, List<String> sharedResources) {
     String names = EnvironmentAdvice.joinNames(directories, directories.size());
-    boolean isWhole = same.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
+    boolean isWhole = sharedResources.stream().anyMatch(claim -> claim.startsWith("StatefulSet "));
     return isWhole
         ? names + " have the same namespace and name: on one Kubernetes cluster each replaces the"
             + " other. Set another metadata.namespace in one of them, unless each has a Kubernetes"
@@ -81,7 +81,9 @@ final class Overlaps {
         : "%s both have %s: on one Kubernetes cluster only one of them can. Change it in one of them, unless each has a Kubernetes cluster of its own"
             .formatted(
                 names,
-                String.join(", ", same.subList(0, Math.min(same.size(), MAX_NAMED)))
-                    + (same.size() > MAX_NAMED ? ", …" : ""));
+                String.join(
+                        ", ",
+                        sharedResources.subList(0, Math.min(sharedResources.size(), MAX_NAMED)))
+                    + (sharedResources.size() > MAX_NAMED ? ", …" : ""));
   }
 }

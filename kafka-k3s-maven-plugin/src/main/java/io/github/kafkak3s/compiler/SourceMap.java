@@ -59,10 +59,11 @@ public record SourceMap(KafkaFile file) {
    * Returns the location in kafka.yaml that the user must edit to fix a finding.
    *
    * @param field the field to edit; empty to derive it from {@code value}
-   * @param about the Kafka property that the finding concerns; ignored if it is not a property name
+   * @param property the Kafka property that the finding concerns; ignored if it is not a property
+   *     name
    * @param value the generated value that the finding points to
    */
-  public Place of(String field, String about, Value value) {
+  public Place of(String field, String property, Value value) {
     Place patch = findPatchLocation(value);
     if (patch != null) {
       return patch;
@@ -93,7 +94,7 @@ public record SourceMap(KafkaFile file) {
       case "ConfigMap" ->
         value.name().contains("-provision")
             ? topicsOrUsersPlace(value.text())
-            : configMapValueLocation(poolNameOf(value.name(), "-config"), about, value);
+            : configMapValueLocation(poolNameOf(value.name(), "-config"), property, value);
       case "Kustomization" ->
         value.pointer().startsWith("/images")
             ? imageLocation()
@@ -189,10 +190,10 @@ public record SourceMap(KafkaFile file) {
   /**
    * Returns whether a patch targets the named object, ignoring a hash suffix in the object's name.
    */
-  private static boolean matchesPatchTarget(String name, String patched) {
-    return name.equals(patched)
-        || name.startsWith(patched + "-")
-            && name.substring(patched.length()).matches("-[0-9a-f]{10}");
+  private static boolean matchesPatchTarget(String name, String targetName) {
+    return name.equals(targetName)
+        || name.startsWith(targetName + "-")
+            && name.substring(targetName.length()).matches("-[0-9a-f]{10}");
   }
 
   private Place metadataLocation(Value value) {
@@ -283,7 +284,7 @@ public record SourceMap(KafkaFile file) {
         : poolFieldLocation(pool);
   }
 
-  private Place configMapValueLocation(String pool, String about, Value value) {
+  private Place configMapValueLocation(String pool, String property, Value value) {
     if (pool.isEmpty()) {
       return nearestKeyLocation("spec");
     }
@@ -294,7 +295,8 @@ public record SourceMap(KafkaFile file) {
     }
     String text = value.text();
     int end = text.indexOf('=');
-    String option = about.matches(OPTION_NAME) ? about : end < 0 ? text : text.substring(0, end);
+    String option =
+        property.matches(OPTION_NAME) ? property : end < 0 ? text : text.substring(0, end);
     return propertyLocation(pool, option.strip());
   }
 

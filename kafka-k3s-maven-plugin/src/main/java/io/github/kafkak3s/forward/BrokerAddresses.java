@@ -34,8 +34,8 @@ final class BrokerAddresses {
    * at this version lets the proxy pass records through without parsing them.
    *
    * <p>Produce cannot be capped in the same way. Since version 12, a Produce request also adds the
-   * partition to the transaction, and clients rely on that behaviour if the {@code
-   * transaction.version} feature enables it (KIP-890).
+   * partition to the transaction, and clients rely on that behaviour if the
+   * {@code transaction.version} feature enables it (KIP-890).
    */
   private static final short MAX_FETCH_VERSION = 15;
 
@@ -61,9 +61,9 @@ final class BrokerAddresses {
   }
 
   /** Returns a copy of the response with broker addresses replaced by local addresses. */
-  byte[] rewrite(byte[] response, short apiKey, short requested) {
+  byte[] rewrite(byte[] response, short apiKey, short requestedVersion) {
     ApiKeys key = ApiKeys.forId(apiKey);
-    short version = requested;
+    short version = requestedVersion;
     if (key == ApiKeys.API_VERSIONS
         && ByteBuffer.wrap(response).getShort(Integer.BYTES) == Errors.UNSUPPORTED_VERSION.code()) {
       version = 0; // Brokers answer an unsupported version with a v0 response.

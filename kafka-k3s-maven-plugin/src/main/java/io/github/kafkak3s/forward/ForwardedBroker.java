@@ -24,7 +24,7 @@ record ForwardedBroker(
     String host,
     BrokerConnection connection,
     BrokerAddresses addresses) {
-  private static final int BUFFER = 64 * 1024;
+  private static final int BUFFER_SIZE = 64 * 1024;
 
   /**
    * The number of later requests after which the proxy stops tracking an unanswered request. The
@@ -80,8 +80,8 @@ record ForwardedBroker(
       client.setTcpNoDelay(true);
       broker.setTcpNoDelay(true);
       NavigableMap<Integer, Request> open = new ConcurrentSkipListMap<>();
-      start(() -> pass(broker, client, (from, to) -> passResponse(from, to, open)));
-      pass(client, broker, (from, to) -> passRequest(from, to, open));
+      start(() -> pass(broker, client, (from, to) -> forwardResponse(from, to, open)));
+      pass(client, broker, (from, to) -> forwardRequest(from, to, open));
     } catch (IOException e) {
       forward.report(e);
       close(client);
@@ -90,9 +90,9 @@ record ForwardedBroker(
 
   private static void pass(Socket from, Socket to, Direction direction) {
     try (DataInputStream in =
-            new DataInputStream(new BufferedInputStream(from.getInputStream(), BUFFER));
+            new DataInputStream(new BufferedInputStream(from.getInputStream(), BUFFER_SIZE));
         DataOutputStream out =
-            new DataOutputStream(new BufferedOutputStream(to.getOutputStream(), BUFFER))) {
+            new DataOutputStream(new BufferedOutputStream(to.getOutputStream(), BUFFER_SIZE))) {
       while (true) {
         direction.pass(in, out);
         if (in.available() == 0) {
@@ -108,16 +108,16 @@ record ForwardedBroker(
   }
 
   /** Forwards one request. A request starts with its size, API key, version and correlation id. */
-  private static void passRequest(
-      DataInputStream from, DataOutputStream to, NavigableMap<Integer, Request> open)
+  private static void forwardRequest(
+      DataInputStream from, DataOutputStream to, NavigableMap<Integer, Request> pendingRequests)
       throws IOException {
     int size = from.readInt();
     short key = from.readShort();
     short version = from.readShort();
     int correlation = from.readInt();
     if (BrokerAddresses.needsRewrite(key)) {
-      open.put(correlation, new Request(key, version));
-      open.headMap(correlation - MAX_PENDING_REQUESTS).clear();
+      pendingRequests.put(correlation, new Request(key, version));
+      pendingRequests.headMap(correlation - MAX_PENDING_REQUESTS).clear();
     }
     to.writeInt(size);
     to.writeShort(key);
@@ -126,11 +126,12 @@ record ForwardedBroker(
     copy(from, to, size - 2 * Short.BYTES - Integer.BYTES);
   }
 
-  private void passResponse(DataInputStream from, DataOutputStream to, Map<Integer, Request> open)
+  private void forwardResponse(
+      DataInputStream from, DataOutputStream to, Map<Integer, Request> pendingRequests)
       throws IOException {
     int size = from.readInt();
     from.mark(Integer.BYTES);
-    Request request = open.remove(from.readInt());
+    Request request = pendingRequests.remove(from.readInt());
     from.reset();
     if (request == null) {
       to.writeInt(size);
@@ -143,7 +144,7 @@ record ForwardedBroker(
   }
 
   private static void copy(DataInputStream from, DataOutputStream to, int size) throws IOException {
-    byte[] buffer = new byte[Math.min(Math.max(size, 0), BUFFER)];
+    byte[] buffer = new byte[Math.min(Math.max(size, 0), BUFFER_SIZE)];
     for (int left = size; left > 0; ) {
       int count = Math.min(left, buffer.length);
       from.readFully(buffer, 0, count);

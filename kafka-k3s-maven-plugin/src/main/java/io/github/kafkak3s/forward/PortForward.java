@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * after the pod is replaced.
  */
 final class PortForward {
-  private static final Pattern FORWARDS =
+  private static final Pattern FORWARDING_LINE =
       Pattern.compile("Forwarding from 127\\.0\\.0\\.1:([0-9]+) .*");
 
   /**
@@ -23,12 +23,12 @@ final class PortForward {
    * running after such an error, but no longer forward the port. The message "error copying from"
    * is not matched, because it only means that one client disconnected early.
    */
-  private static final Pattern FAILED =
+  private static final Pattern FAILURE_LINE =
       Pattern.compile("(?i)(?!.*error copying from).*(\\berror\\b|lost connection).*");
 
-  private static final Pattern DEBUG = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
+  private static final Pattern DEBUG_LINE = Pattern.compile("[EWI][0-9]{4} .*\\.go:[0-9]+].*");
 
-  private static final long PAUSE_MS = 1_000;
+  private static final long RESTART_DELAY_MILLIS = 1_000;
 
   private final List<String> command;
   private final String pod;
@@ -100,7 +100,7 @@ final class PortForward {
       port = 0;
       first.countDown();
       try {
-        Thread.sleep(PAUSE_MS);
+        Thread.sleep(RESTART_DELAY_MILLIS);
       } catch (InterruptedException e) {
         return;
       }
@@ -110,15 +110,15 @@ final class PortForward {
   private void read(Process kubectl) throws IOException {
     try (BufferedReader lines = kubectl.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        Matcher forwards = FORWARDS.matcher(line);
+        Matcher forwards = FORWARDING_LINE.matcher(line);
         if (forwards.matches()) {
           port = Integer.parseInt(forwards.group(1));
           printIfChanged("forwarded");
           first.countDown();
-        } else if (port != 0 && FAILED.matcher(line).matches()) {
+        } else if (port != 0 && FAILURE_LINE.matcher(line).matches()) {
           printIfChanged(line.strip());
           return;
-        } else if (port == 0 && !DEBUG.matcher(line).matches()) {
+        } else if (port == 0 && !DEBUG_LINE.matcher(line).matches()) {
           printIfChanged(line.strip());
         }
       }

@@ -52,16 +52,17 @@ public final class Baseline {
    * Parses a baseline, skipping lines that are not entries.
    *
    * @param file the file name to show in messages
-   * @param lint the ID of the current lint execution, which is a path that ends with {@code /}
+   * @param executionId the ID of the current lint execution, which is a path that ends with
+   *     {@code /}
    */
-  public static Baseline parse(String file, String text, String lint) {
+  public static Baseline parse(String file, String text, String executionId) {
     Baseline baseline = new Baseline(file);
     int number = 1;
     for (String line : text.split("\n", -1)) {
       Matcher entry = LINE.matcher(line);
       if (entry.matches()) {
         baseline.known.add(entry.group(1));
-        boolean isOwn = entry.group(2) == null || entry.group(2).equals(lint);
+        boolean isOwn = entry.group(2) == null || entry.group(2).equals(executionId);
         if (isOwn && !isRetired(entry.group(3))) {
           baseline.own.put(entry.group(1), number);
         }
@@ -86,18 +87,18 @@ public final class Baseline {
    * Returns the new baseline text, with one execution's entries replaced by the given findings.
    * Entries of other executions are kept.
    */
-  static String renderText(String before, String lint, Collection<Finding> findings) {
+  static String renderText(String previousText, String executionId, Collection<Finding> findings) {
     TreeSet<String> entries = new TreeSet<>();
-    for (String line : before.split("\n", -1)) {
+    for (String line : previousText.split("\n", -1)) {
       Matcher entry = LINE.matcher(line);
-      if (entry.matches() && entry.group(2) != null && !entry.group(2).equals(lint)) {
+      if (entry.matches() && entry.group(2) != null && !entry.group(2).equals(executionId)) {
         entries.add(entry.group(2) + entry.group(3) + "\t" + entry.group(1));
       }
     }
     for (Finding finding : findings) {
       Finding.Identity identity = finding.identity();
       String place = identity.pointer().isEmpty() ? "" : " " + identity.pointer();
-      entries.add(lint + " " + finding.rule().id() + " " + identity.object() + place + "\t"
+      entries.add(executionId + " " + finding.rule().id() + " " + identity.object() + place + "\t"
           + identity.fingerprint());
     }
     StringBuilder text = new StringBuilder(HEADER);

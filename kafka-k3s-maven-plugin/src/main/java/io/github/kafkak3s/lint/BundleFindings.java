@@ -6,7 +6,7 @@ import java.util.List;
  * The immutable result of checking one bundle. Suppressions outside the bundle, rule overrides and
  * the baseline have not been applied yet.
  *
- * @param subject the checked bundle
+ * @param input the checked bundle
  * @param findings the findings that are not suppressed within the bundle, ordered by file, line,
  *     column and rule ID, followed by the findings about the suppressions themselves
  * @param suppressed the findings that are suppressed within the bundle
@@ -14,7 +14,7 @@ import java.util.List;
  *     baseline entries that match them still count as used
  */
 public record BundleFindings(
-    LintInput subject,
+    LintInput input,
     List<ObjectFinding> findings,
     List<ObjectFinding> suppressed,
     List<ObjectFinding> superseded) {

@@ -54,7 +54,7 @@ final class Decisions {
    * Reports invalid overrides and returns the IDs of the disabled rules, keyed by the location of
    * the override.
    */
-  private Map<Place, String> resolve(Findings said) {
+  private Map<Place, String> resolve(Findings problems) {
     Map<Place, String> offs = new HashMap<>();
     for (LintSettings settings : asked.keySet()) {
       for (Map.Entry<String, LintSettings.Decision> each : settings.rules().entrySet()) {
@@ -63,9 +63,9 @@ final class Decisions {
         Optional<RuleTable.Row> row = RuleTable.find(name);
         if (row.isEmpty()) {
           String help = NearestName.didYouMeanHint(name, RuleTable.slugs());
-          said.add(UNUSED_SUPPRESSION, decision.place(), "no rule is named " + name, help);
+          problems.add(UNUSED_SUPPRESSION, decision.place(), "no rule is named " + name, help);
         } else if (decision.reason().isBlank()) {
-          said.add(
+          problems.add(
               UNUSED_SUPPRESSION,
               decision.place(),
               "the decision about " + name + " has no reason and no effect",

@@ -23,8 +23,8 @@ final class Fingerprint {
    * Returns the identity of a finding, which consists of the Kubernetes object, the path within
    * that object, and the hash of the given key.
    */
-  static Finding.Identity identity(ObjectFinding found, String key) {
-    ObjectFinding named = found.isInOwnFile() ? found : found.canonical();
+  static Finding.Identity identity(ObjectFinding objectFinding, String key) {
+    ObjectFinding named = objectFinding.isInOwnFile() ? objectFinding : objectFinding.canonical();
     return new Finding.Identity(objectIdOf(named), relativePointerOf(named), of(key));
   }
 
@@ -38,18 +38,18 @@ final class Fingerprint {
    * Returns the text that is hashed to get a finding's fingerprint. It includes the directory, but
    * not the line number or file name.
    */
-  static String key(ObjectFinding found) {
-    Place place = found.place();
+  static String key(ObjectFinding objectFinding) {
+    Place place = objectFinding.place();
     String directory = place.file().substring(0, place.file().lastIndexOf('/') + 1);
-    String pointer = relativePointerOf(found);
+    String pointer = relativePointerOf(objectFinding);
     return String.join(
         "\n",
-        found.ruleId(),
+        objectFinding.ruleId(),
         directory,
-        objectIdOf(found),
+        objectIdOf(objectFinding),
         pointer,
-        found.about(),
-        valueTextOf(found, pointer));
+        objectFinding.valueName(),
+        valueTextOf(objectFinding, pointer));
   }
 
   /**
@@ -57,11 +57,11 @@ final class Fingerprint {
    * the source file, even if an overlay renames the object. Falls back to the file name if there is
    * no object.
    */
-  static String objectIdOf(ObjectFinding found) {
-    if (found.written().isEmpty()) {
-      return found.place().file();
+  static String objectIdOf(ObjectFinding objectFinding) {
+    if (objectFinding.sourceObject().isEmpty()) {
+      return objectFinding.place().file();
     }
-    K8sObject object = found.written().get();
+    K8sObject object = objectFinding.sourceObject().get();
     String name = object.qualifiedName();
     return object.group().isEmpty()
         ? object.kind() + " " + name
@@ -69,9 +69,11 @@ final class Fingerprint {
   }
 
   /** Returns the JSON pointer of a finding, relative to its object. */
-  static String relativePointerOf(ObjectFinding found) {
-    String pointer = found.place().pointer();
-    String start = found.written().isPresent() ? found.written().get().node().pointer() : "";
+  static String relativePointerOf(ObjectFinding objectFinding) {
+    String pointer = objectFinding.place().pointer();
+    String start = objectFinding.sourceObject().isPresent()
+        ? objectFinding.sourceObject().get().node().pointer()
+        : "";
     return pointer.startsWith(start) ? pointer.substring(start.length()) : pointer;
   }
 
@@ -79,18 +81,18 @@ final class Fingerprint {
    * Returns the YAML value that a finding points to. For a block scalar, returns only the affected
    * line.
    */
-  static String valueTextOf(ObjectFinding found, String pointer) {
+  static String valueTextOf(ObjectFinding objectFinding, String pointer) {
     // Use the patched object if the finding is in a patch, because a value that a patch sets does
     // not exist in the source object.
-    Optional<K8sObject> holder = found
-        .written()
-        .filter(object -> object.file().equals(found.place().file()))
-        .or(found::object);
+    Optional<K8sObject> holder = objectFinding
+        .sourceObject()
+        .filter(object -> object.file().equals(objectFinding.place().file()))
+        .or(objectFinding::object);
     String[] path = JsonPointer.tokens(pointer).toArray(new String[0]);
     if (holder.isEmpty() || !(holder.get().node().at(path) instanceof YamlScalar scalar)) {
       return "";
     }
-    int line = found.place().line() - scalar.line();
+    int line = objectFinding.place().line() - scalar.line();
     // A location after the scalar's first line refers to a line of a block scalar.
     return line < 1 ? scalar.text().strip() : lineOf(scalar.text(), line);
   }

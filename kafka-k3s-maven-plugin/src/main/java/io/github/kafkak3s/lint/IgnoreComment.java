@@ -9,11 +9,11 @@ import java.util.List;
  * @param file the file name
  * @param line the 1-based line of the comment
  * @param column the 1-based column of the {@code #}
- * @param target the line that the comment applies to. This is the next non-comment line if the
+ * @param targetLine the line that the comment applies to. This is the next non-comment line if the
  *     comment is on its own line, and otherwise the comment's line
  * @param text the text that follows {@code kafka-k3s:ignore}
  */
-record IgnoreComment(String file, int line, int column, int target, String text) {
+record IgnoreComment(String file, int line, int column, int targetLine, String text) {
   /** The maximum number of suppression comments read per file. */
   static final int MAX_COMMENTS = 10_000;
 

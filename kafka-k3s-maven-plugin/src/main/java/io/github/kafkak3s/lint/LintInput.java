@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * A bundle to lint, together with the errors that were found while its files were read and parsed.
  */
-public record LintInput(ManifestModel bundle, List<Finding> faults) {
+public record LintInput(ManifestModel bundle, List<Finding> parseErrors) {
   public LintInput {
-    faults = List.copyOf(faults);
+    parseErrors = List.copyOf(parseErrors);
   }
 
   /**
@@ -18,7 +18,7 @@ public record LintInput(ManifestModel bundle, List<Finding> faults) {
    * definitely does not exist.
    */
   public boolean hasAll(String kind) {
-    for (Finding fault : faults) {
+    for (Finding fault : parseErrors) {
       if (fault.rule().equals(ManifestRules.NOT_A_MANIFEST)) {
         return false;
       }

@@ -14,10 +14,10 @@ import java.util.function.UnaryOperator;
 /**
  * The result of a lint run.
  *
- * @param findings the findings, ordered by file, line, column and rule ID. Only the {@link
- *     LintRun#MAX_FINDINGS} most severe findings are included
+ * @param findings the findings, ordered by file, line, column and rule ID. Only the
+ *     {@link LintRun#MAX_FINDINGS} most severe findings are included
  * @param counts the number of findings per severity, including findings that exceed that limit
- * @param causes the number of root causes, which are errors that do not result from another
+ * @param rootCauseCount the number of root causes, which are errors that do not result from another
  *     reported error
  * @param suppressed the number of suppressed findings
  * @param baselined the number of findings hidden by the baseline
@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 public record LintReport(
     List<Finding> findings,
     Map<Severity, Integer> counts,
-    int causes,
+    int rootCauseCount,
     int suppressed,
     int baselined,
     List<Rule> rules,
@@ -57,7 +57,7 @@ public record LintReport(
     return new LintReport(
         errors,
         Map.of(Severity.ERROR, counts.get(Severity.ERROR)),
-        causes,
+        rootCauseCount,
         suppressed,
         baselined,
         rules,
@@ -73,7 +73,7 @@ public record LintReport(
   public LintReport withEachFinding(UnaryOperator<Finding> rewrite) {
     List<Finding> rewritten = findings.stream().map(rewrite).toList();
     return new LintReport(
-        rewritten, counts, causes, suppressed, baselined, rules, files, isFailure, proofs);
+        rewritten, counts, rootCauseCount, suppressed, baselined, rules, files, isFailure, proofs);
   }
 
   public int total() {
@@ -89,8 +89,8 @@ public record LintReport(
       text.append("no findings");
     } else {
       text.append(formatCount(errors, "error"));
-      if (errors > 0 && causes < errors) {
-        text.append(" (").append(formatCount(causes, "cause")).append(')');
+      if (errors > 0 && rootCauseCount < errors) {
+        text.append(" (").append(formatCount(rootCauseCount, "cause")).append(')');
       }
       text.append(", ").append(formatCount(counts.get(Severity.WARNING), "warning"));
       text.append(", ").append(formatCount(infos, "info"));
@@ -115,7 +115,7 @@ public record LintReport(
         .count();
   }
 
-  private static String formatCount(int number, String word) {
-    return number + " " + word + (number == 1 ? "" : "s");
+  private static String formatCount(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

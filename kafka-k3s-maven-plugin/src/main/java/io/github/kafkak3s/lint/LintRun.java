@@ -36,10 +36,10 @@ public final class LintRun {
   /** The maximum number of fault-tolerance proofs in a report. */
   public static final int MAX_PROOFS = 100;
 
-  private static final int MAX_AFFECTED = 10;
+  private static final int MAX_AFFECTED_ENVIRONMENTS = 10;
 
   private final List<Rule> rules;
-  private final Map<String, OwnOutput> inKafkaYaml;
+  private final Map<String, GeneratedOutputPolicy> inKafkaYaml;
   private final Linter linter;
   private final LocalDate today;
   private final Baseline baseline;
@@ -50,7 +50,7 @@ public final class LintRun {
   private final Map<Severity, List<Finding>> kept = new EnumMap<>(Severity.class);
   private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
   private final Set<String> traced = new HashSet<>();
-  private final Map<String, Affected> affected = new HashMap<>();
+  private final Map<String, AffectedEnvironments> affected = new HashMap<>();
   private final List<Finding> uncounted = new ArrayList<>();
   private final List<Proof> proofs = new ArrayList<>();
   private int causes;
@@ -78,10 +78,10 @@ public final class LintRun {
   public LintRun(
       Collection<ListedRule> rules, LocalDate today, Baseline baseline, boolean keepsAll) {
     List<Rule> declared = new ArrayList<>();
-    Map<String, OwnOutput> compiled = new HashMap<>();
+    Map<String, GeneratedOutputPolicy> compiled = new HashMap<>();
     for (ListedRule rule : rules) {
       declared.add(rule.rule());
-      compiled.put(rule.rule().id(), rule.inKafkaYaml());
+      compiled.put(rule.rule().id(), rule.generatedOutputPolicy());
     }
     this.rules = List.copyOf(declared);
     this.inKafkaYaml = Map.copyOf(compiled);
@@ -102,7 +102,7 @@ public final class LintRun {
   }
 
   /** The environments affected by a finding on a line that all environments share. */
-  private static final class Affected {
+  private static final class AffectedEnvironments {
     private final Set<String> first = new LinkedHashSet<>();
     private String last = "";
     private int count;
@@ -111,7 +111,7 @@ public final class LintRun {
       if (!environment.equals(last)) {
         last = environment;
         count++;
-        if (first.size() < MAX_AFFECTED) {
+        if (first.size() < MAX_AFFECTED_ENVIRONMENTS) {
           first.add(environment);
         }
       }
@@ -122,17 +122,18 @@ public final class LintRun {
    * Sets the advice for environment-specific findings. A bundle's environment is named after its
    * directory.
    */
-  public void setAdvice(EnvironmentAdvice other) {
-    advice = other;
+  public void setAdvice(EnvironmentAdvice newAdvice) {
+    advice = newAdvice;
   }
 
   /**
    * Adds fault-tolerance proofs for a bundle's clusters, unless the report already has the maximum
    * number.
    */
-  public void addProofs(BundleFindings found) {
+  public void addProofs(BundleFindings bundleFindings) {
     if (proofs.size() < MAX_PROOFS) {
-      proofs.addAll(Proof.of(found.subject().bundle(), new StartBlockers(found)::of));
+      proofs.addAll(
+          Proof.of(bundleFindings.input().bundle(), new StartBlockers(bundleFindings)::of));
     }
   }
 
@@ -142,55 +143,55 @@ public final class LintRun {
    * @return the findings, to be passed to {@link #add(BundleFindings, LintSettings)} in bundle
    *     order
    */
-  public BundleFindings check(LintInput subject, Origin origin) {
+  public BundleFindings check(LintInput input, Origin origin) {
     Suppressions suppressions = new Suppressions(today);
-    suppressions.addAll(subject.bundle().set());
+    suppressions.addAll(input.bundle().set());
     List<ObjectFinding> findings = new ArrayList<>();
     List<ObjectFinding> suppressedThere = new ArrayList<>();
     List<ObjectFinding> superseded = new ArrayList<>();
-    for (ObjectFinding each : linter.check(subject, superseded)) {
-      ObjectFinding found = traced(each, origin);
+    for (ObjectFinding each : linter.check(input, superseded)) {
+      ObjectFinding found = traceToSource(each, origin);
       if (suppressions.covers(found)) {
         suppressedThere.add(found);
       } else {
         findings.add(onlyCounts ? found : found.withFingerprintKey());
       }
     }
-    superseded.replaceAll(each -> traced(each, origin).withFingerprintKey());
+    superseded.replaceAll(each -> traceToSource(each, origin).withFingerprintKey());
     superseded.forEach(suppressions::covers);
-    List<Finding> faults = suppressions.faults();
+    List<Finding> faults = suppressions.invalidOrUnusedSuppressions();
     if (!faults.isEmpty()) {
-      ObjectIndex objects = new ObjectIndex(subject.bundle().set());
+      ObjectIndex objects = new ObjectIndex(input.bundle().set());
       for (Finding fault : faults) {
-        findings.add(traced(objects.locate(fault, "", null), origin).withFingerprintKey());
+        findings.add(traceToSource(objects.locate(fault, "", null), origin).withFingerprintKey());
       }
     }
-    return new BundleFindings(subject, findings, suppressedThere, superseded);
+    return new BundleFindings(input, findings, suppressedThere, superseded);
   }
 
   /** Adds the findings of a bundle. */
-  public void add(BundleFindings found, LintSettings settings) {
-    ManifestModel bundle = found.subject().bundle();
+  public void add(BundleFindings bundleFindings, LintSettings settings) {
+    ManifestModel bundle = bundleFindings.input().bundle();
     files += bundle.set().texts().size();
     countCauses();
     // Forget the finding keys of earlier bundles. A key includes its bundle's directory, so those
     // keys cannot occur again.
     fingerprints.clear();
-    for (ObjectFinding each : found.suppressed()) {
+    for (ObjectFinding each : bundleFindings.suppressed()) {
       // The finding is already suppressed, but this call is still needed to mark any matching
       // suppression comment outside the bundle as used.
       outside.covers(each);
       suppressed++;
     }
-    for (ObjectFinding each : found.superseded()) {
+    for (ObjectFinding each : bundleFindings.superseded()) {
       outside.covers(each);
       baseline.covers(each.key());
     }
     String directory = bundle.set().directory();
-    for (ObjectFinding each : found.findings()) {
+    for (ObjectFinding each : bundleFindings.findings()) {
       if (advice.isInMultiEnvironmentFile(each.finding())) {
         affected
-            .computeIfAbsent(ruleAndLocationKey(each.finding()), any -> new Affected())
+            .computeIfAbsent(ruleAndLocationKey(each.finding()), any -> new AffectedEnvironments())
             .add(directory.substring(directory.lastIndexOf('/') + 1));
       }
       if (outside.covers(each)) {
@@ -207,7 +208,7 @@ public final class LintRun {
   }
 
   private Finding withEnvironmentAdvice(Finding finding) {
-    Affected some = affected.get(ruleAndLocationKey(finding));
+    AffectedEnvironments some = affected.get(ruleAndLocationKey(finding));
     return some == null ? finding : advice.limitHelpToEnvironments(finding, some.first, some.count);
   }
 
@@ -232,9 +233,9 @@ public final class LintRun {
    * Returns whether a finding was already reported. Duplicates occur because one line of kafka.yaml
    * may affect many objects, and many overlays may share one base.
    */
-  private boolean isDuplicate(ObjectFinding found, ManifestModel bundle) {
-    Finding finding = found.finding();
-    boolean isTraced = !found.place().equals(finding.place());
+  private boolean isDuplicate(ObjectFinding objectFinding, ManifestModel bundle) {
+    Finding finding = objectFinding.finding();
+    boolean isTraced = !objectFinding.place().equals(finding.place());
     String file = finding.place().file();
     String directory = bundle.set().directory();
     // Treat a directory without workloads as shared, because several bundles may include it.
@@ -245,35 +246,35 @@ public final class LintRun {
         && !traced.add(
             isTraced
                 ? ruleAndLocationKey(finding) + "\n" + finding.message()
-                : found.keyIgnoringRenames());
+                : objectFinding.keyIgnoringRenames());
   }
 
-  private ObjectFinding traced(ObjectFinding found, Origin origin) {
-    if (origin == Origin.ITSELF || found.object().isEmpty()) {
-      return found;
+  private ObjectFinding traceToSource(ObjectFinding objectFinding, Origin origin) {
+    if (origin == Origin.HAND_WRITTEN || objectFinding.object().isEmpty()) {
+      return objectFinding;
     }
-    OwnOutput compiled = inKafkaYaml(found.finding());
-    String pointer = Fingerprint.relativePointerOf(found);
+    GeneratedOutputPolicy compiled = inKafkaYaml(objectFinding.finding());
+    String pointer = Fingerprint.relativePointerOf(objectFinding);
     Optional<Origin.Source> source = origin.of(new Origin.Value(
         compiled.field(),
-        found.about(),
-        found.object().get(),
+        objectFinding.valueName(),
+        objectFinding.object().get(),
         pointer,
-        found.place(),
-        Fingerprint.valueTextOf(found, pointer)));
+        objectFinding.place(),
+        Fingerprint.valueTextOf(objectFinding, pointer)));
     if (source.isEmpty()) {
-      return found;
+      return objectFinding;
     }
     List<Related> related = new ArrayList<>();
-    related.add(new Related(found.place(), "what it compiles to", true));
-    related.addAll(found.finding().related());
-    Finding finding = found.finding().withLocations(source.get().place(), related);
+    related.add(new Related(objectFinding.place(), "what it compiles to", true));
+    related.addAll(objectFinding.finding().related());
+    Finding finding = objectFinding.finding().withLocations(source.get().place(), related);
     boolean hasOwnHelp = source.get().isKafkaYaml() && !compiled.help().isEmpty();
-    return found.with(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
+    return objectFinding.with(hasOwnHelp ? finding.withHelp(compiled.help()) : finding);
   }
 
-  private OwnOutput inKafkaYaml(Finding finding) {
-    return inKafkaYaml.getOrDefault(finding.rule().id(), OwnOutput.SAME);
+  private GeneratedOutputPolicy inKafkaYaml(Finding finding) {
+    return inKafkaYaml.getOrDefault(finding.rule().id(), GeneratedOutputPolicy.DEFAULT);
   }
 
   /** Adds a finding that does not belong to a bundle. */
@@ -283,8 +284,8 @@ public final class LintRun {
         settings);
   }
 
-  private void add(ObjectFinding found, LintSettings settings) {
-    Finding finding = found.finding();
+  private void add(ObjectFinding objectFinding, LintSettings settings) {
+    Finding finding = objectFinding.finding();
     Optional<LintSettings.Decision> decision = decisions.findOverride(finding.rule(), settings);
     if (decision.isPresent()) {
       if (decision.get().severity().isEmpty()) {
@@ -293,8 +294,8 @@ public final class LintRun {
       }
       finding = finding.withSeverity(decision.get().severity().get());
     }
-    String key = onlyCounts ? "" : withOccurrenceNumber(found.key());
-    if (isForBaseline(finding) && baseline.covers(key)) {
+    String key = onlyCounts ? "" : withOccurrenceNumber(objectFinding.key());
+    if (canBeBaselined(finding) && baseline.covers(key)) {
       baselined++;
       return;
     }
@@ -314,7 +315,7 @@ public final class LintRun {
     }
     if (keepsAll || !onlyCounts && remainingCapacity(severity) > 0) {
       kept.computeIfAbsent(severity, any -> new ArrayList<>())
-          .add(finding.withIdentity(Fingerprint.identity(found, key)));
+          .add(finding.withIdentity(Fingerprint.identity(objectFinding, key)));
       onlyCounts = !keepsAll && baseline.isEmpty() && remainingCapacity(Severity.ERROR) == 0;
     }
   }
@@ -334,7 +335,7 @@ public final class LintRun {
    * Returns whether a finding may be recorded in the baseline. Findings about stale generated
    * output are never recorded, because the checked manifests must match the committed files.
    */
-  private static boolean isForBaseline(Finding finding) {
+  private static boolean canBeBaselined(Finding finding) {
     return !finding.rule().equals(InputRules.STALE_OUTPUT);
   }
 
@@ -347,15 +348,15 @@ public final class LintRun {
   /**
    * Returns the content of a baseline file for all findings so far.
    *
-   * @param before the previous content, or an empty string for a new baseline
-   * @param lint the ID of this lint execution, which is a path that ends with {@code /}
+   * @param previousText the previous content, or an empty string for a new baseline
+   * @param executionId the ID of this lint execution, which is a path that ends with {@code /}
    */
-  public String baselineText(String before, String lint) {
+  public String baselineText(String previousText, String executionId) {
     List<Finding> findings = kept.values().stream()
         .flatMap(List::stream)
-        .filter(LintRun::isForBaseline)
+        .filter(LintRun::canBeBaselined)
         .toList();
-    return Baseline.renderText(before, lint, findings);
+    return Baseline.renderText(previousText, executionId, findings);
   }
 
   /**
@@ -391,7 +392,7 @@ public final class LintRun {
    * @param settings the settings to apply to the added findings
    */
   public LintReport finish(LintSettings settings) {
-    addAll(outside.faults(), settings);
+    addAll(outside.invalidOrUnusedSuppressions(), settings);
     addAll(baseline.staleEntryFindings(), settings);
     addAll(decisions.invalidOrUnusedOverrides(), settings);
     return finishPartialRun();

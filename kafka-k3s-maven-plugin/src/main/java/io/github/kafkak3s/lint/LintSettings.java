@@ -47,8 +47,8 @@ public record LintSettings(
   }
 
   /** Returns a copy with a different failure threshold. */
-  public LintSettings failingOn(Optional<Severity> bound) {
-    return new LintSettings(rules, bound, ignoredInfos, isCompiled);
+  public LintSettings failingOn(Optional<Severity> threshold) {
+    return new LintSettings(rules, threshold, ignoredInfos, isCompiled);
   }
 
   /** Returns whether any override sets a rule's severity to error. */

@@ -58,10 +58,11 @@ final class Linter {
    * supersedes.
    */
   private static void addWithSuperseded(
-      String id, Map<String, ListedRule> left, Deque<ListedRule> ordered) {
-    ListedRule rule = left.remove(id);
+      String id, Map<String, ListedRule> remainingRules, Deque<ListedRule> ordered) {
+    ListedRule rule = remainingRules.remove(id);
     if (rule != null) {
-      rule.precedes().forEach(other -> addWithSuperseded(other.ruleId(), left, ordered));
+      rule.supersededRules()
+          .forEach(other -> addWithSuperseded(other.ruleId(), remainingRules, ordered));
       ordered.addFirst(rule);
     }
   }
@@ -71,24 +72,24 @@ final class Linter {
    *
    * @param superseded receives the findings hidden by a more specific finding
    */
-  List<ObjectFinding> check(LintInput subject, Collection<? super ObjectFinding> superseded) {
-    UnrelatedWorkloads others = new UnrelatedWorkloads(subject.bundle());
-    ObjectIndex objects = new ObjectIndex(subject.bundle().set());
-    VariableNames names = new VariableNames(subject.bundle());
+  List<ObjectFinding> check(LintInput input, Collection<? super ObjectFinding> superseded) {
+    UnrelatedWorkloads others = new UnrelatedWorkloads(input.bundle());
+    ObjectIndex objects = new ObjectIndex(input.bundle().set());
+    VariableNames names = new VariableNames(input.bundle());
     Map<String, List<ObjectFinding>> byRule = new LinkedHashMap<>();
-    for (Finding fault : subject.faults()) {
+    for (Finding fault : input.parseErrors()) {
       findingsOfRule(fault.rule(), byRule).add(objects.locate(fault, "", null));
     }
     Map<Class<?>, Object> analyses = new HashMap<>();
     for (ListedRule rule : rules) {
-      Reporter reporter = new Reporter(rule, subject, analyses);
-      rule.check().check(subject.bundle(), reporter);
+      Reporter reporter = new Reporter(rule, input, analyses);
+      rule.check().check(input.bundle(), reporter);
       if (!reporter.builders().isEmpty()) {
         findingsOfRule(rule.rule(), byRule)
             .addAll(locateFindings(reporter.builders(), objects, others, names));
       }
     }
-    removeSuperseded(subject, byRule, superseded);
+    removeSuperseded(input, byRule, superseded);
     for (ListedRule rule : rules) {
       List<ObjectFinding> findings = byRule.get(rule.rule().id());
       if (findings != null && findings.size() > 1 && !rule.isPerValue()) {
@@ -96,12 +97,12 @@ final class Linter {
       }
     }
     List<ObjectFinding> all = linkToCauses(byRule);
-    if (subject.bundle().hasOnlySingleNodeClusters()) {
+    if (input.bundle().hasOnlySingleNodeClusters()) {
       all.replaceAll(Linter::adjustForSingleNode);
     }
     all.sort(BY_FINDING);
-    return subject.bundle().set().findModifyingKustomization().isPresent()
-        ? markKustomizeFindings(subject, all)
+    return input.bundle().set().findModifyingKustomization().isPresent()
+        ? markKustomizeFindings(input, all)
         : all;
   }
 
@@ -109,17 +110,16 @@ final class Linter {
    * Appends "as built by" and the kustomization's directory to the message of each finding that
    * exists only in the Kustomize output, and not in the source files.
    */
-  private List<ObjectFinding> markKustomizeFindings(
-      LintInput subject, List<ObjectFinding> findings) {
+  private List<ObjectFinding> markKustomizeFindings(LintInput input, List<ObjectFinding> findings) {
     Set<String> ids = new HashSet<>();
     findings.stream().filter(ObjectFinding::isInOwnFile).forEach(each -> ids.add(each.ruleId()));
     List<ListedRule> again =
         rules.stream().filter(rule -> ids.contains(rule.rule().id())).toList();
-    ManifestModel built = subject.bundle();
+    ManifestModel built = input.bundle();
     ManifestModel files = ManifestModel.of(built.set().asWritten(), built.context(), catalogues);
     Set<String> known = new HashSet<>();
     new Linter(again)
-        .check(new LintInput(files, subject.faults()), new ArrayList<>())
+        .check(new LintInput(files, input.parseErrors()), new ArrayList<>())
         .forEach(each -> known.add(each.keyIgnoringRenames()));
     String directory = built.set().directory();
     String builder = directory.isEmpty() ? "the kustomization" : directory;
@@ -139,11 +139,11 @@ final class Linter {
    * Lowers the impact of availability warnings for a single-node cluster, where every restart
    * causes downtime anyway.
    */
-  private static ObjectFinding adjustForSingleNode(ObjectFinding found) {
-    Finding finding = found.finding();
+  private static ObjectFinding adjustForSingleNode(ObjectFinding objectFinding) {
+    Finding finding = objectFinding.finding();
     return finding.impact() == Impact.UNAVAILABLE && finding.severity() == Severity.WARNING
-        ? found.with(finding.withImpact(Impact.IN_PRODUCTION))
-        : found;
+        ? objectFinding.with(finding.withImpact(Impact.IN_PRODUCTION))
+        : objectFinding;
   }
 
   private static List<ObjectFinding> findingsOfRule(
@@ -154,14 +154,14 @@ final class Linter {
   private static List<ObjectFinding> locateFindings(
       List<Reporter.FindingBuilder> builders,
       ObjectIndex objects,
-      UnrelatedWorkloads others,
+      UnrelatedWorkloads unrelatedWorkloads,
       VariableNames names) {
     Set<ObjectFinding> distinct = new LinkedHashSet<>();
     for (Reporter.FindingBuilder each : builders) {
       ObjectFinding found = objects
-          .locate(each.finding(names), each.about(), each.object(), others::contains)
+          .locate(each.finding(names), each.about(), each.object(), unrelatedWorkloads::contains)
           .withHost(each.host());
-      if (each.isAboutKafka() || others.concernsKafka(found)) {
+      if (each.isAboutKafka() || unrelatedWorkloads.concernsKafka(found)) {
         distinct.add(found);
       }
     }
@@ -175,15 +175,15 @@ final class Linter {
    * does not hide other findings.
    */
   private void removeSuperseded(
-      LintInput subject,
+      LintInput input,
       Map<String, List<ObjectFinding>> byRule,
       Collection<? super ObjectFinding> superseded) {
     for (ListedRule rule : rules) {
       List<ObjectFinding> findings = byRule.getOrDefault(rule.rule().id(), List.of());
-      for (Precedence precedence : rule.precedes()) {
+      for (Precedence precedence : rule.supersededRules()) {
         List<ObjectFinding> others = byRule.getOrDefault(precedence.ruleId(), List.of());
         if (!others.isEmpty() && !findings.isEmpty()) {
-          Set<ObjectFinding> met = findOverlapping(others, findings, precedence.where(), subject);
+          Set<ObjectFinding> met = findOverlapping(others, findings, precedence.scope(), input);
           others.removeAll(met);
           superseded.addAll(met);
         }
@@ -191,30 +191,33 @@ final class Linter {
     }
   }
 
-  /** Returns the findings that overlap with any of the more specific findings in {@code exact}. */
+  /**
+   * Returns the findings that overlap with any of the more specific findings in
+   * {@code specificFindings}.
+   */
   private static Set<ObjectFinding> findOverlapping(
       List<ObjectFinding> findings,
-      List<ObjectFinding> exact,
-      Precedence.Where where,
-      LintInput subject) {
-    Function<ObjectFinding, Object> key = switch (where) {
+      List<ObjectFinding> specificFindings,
+      Precedence.Scope scope,
+      LintInput input) {
+    Function<ObjectFinding, Object> key = switch (scope) {
       case VALUE -> ObjectFinding::valueKey;
       case OBJECT -> ObjectFinding::objectKey;
       case SERVICE -> ObjectFinding::serviceKey;
       case CLUSTER -> {
-        ClusterMembership parts = new ClusterMembership(subject.bundle());
+        ClusterMembership parts = new ClusterMembership(input.bundle());
         yield found -> parts.clusterOf(found.object());
       }
     };
     Map<Object, List<ObjectFinding>> near = new HashMap<>();
-    for (ObjectFinding found : exact) {
+    for (ObjectFinding found : specificFindings) {
       near.computeIfAbsent(key.apply(found), each -> new ArrayList<>()).add(found);
     }
     near.remove("");
     Set<ObjectFinding> met = new HashSet<>();
     for (ObjectFinding found : findings) {
       for (ObjectFinding other : near.getOrDefault(key.apply(found), List.of())) {
-        if (where != Precedence.Where.VALUE || other.mayShareValue(found)) {
+        if (scope != Precedence.Scope.VALUE || other.mayShareValue(found)) {
           met.add(found);
           break;
         }

@@ -14,20 +14,20 @@ import java.util.Map;
  * @param maxSeverity the highest severity that its findings may have
  * @param isPerValue whether the rule may report several findings per Kubernetes object. If not,
  *     they are merged into one finding
- * @param precedes the less specific rules that this rule supersedes
+ * @param supersededRules the less specific rules that this rule supersedes
  * @param causes the IDs of the rules whose findings always cause this rule's findings, most likely
  *     first. Use {@link Reporter.FindingBuilder#causedBy} for a cause that applies only to a single
  *     finding
- * @param inKafkaYaml how the rule applies to manifests compiled from kafka.yaml
+ * @param generatedOutputPolicy how the rule applies to manifests compiled from kafka.yaml
  * @param check the rule's implementation
  */
 public record ListedRule(
     Rule rule,
     Severity maxSeverity,
     boolean isPerValue,
-    List<Precedence> precedes,
+    List<Precedence> supersededRules,
     List<String> causes,
-    OwnOutput inKafkaYaml,
+    GeneratedOutputPolicy generatedOutputPolicy,
     LintRule check) {
   private static final String PACKAGE = ListedRule.class.getPackageName() + ".rules.";
 
@@ -44,10 +44,10 @@ public record ListedRule(
     return rulesReportingAtLeast(Severity.ERROR);
   }
 
-  private static List<ListedRule> rulesReportingAtLeast(Severity least) {
+  private static List<ListedRule> rulesReportingAtLeast(Severity minSeverity) {
     List<ListedRule> rules = new ArrayList<>();
     for (RuleTable.Row row : RuleTable.rows()) {
-      if (!row.check().isEmpty() && row.maxSeverity().compareTo(least) <= 0) {
+      if (!row.check().isEmpty() && row.maxSeverity().compareTo(minSeverity) <= 0) {
         rules.add(of(row));
       }
     }
@@ -56,7 +56,7 @@ public record ListedRule(
 
   /** Instantiates the rule class named in a row of the rule table. */
   static ListedRule of(RuleTable.Row row) {
-    Map<String, String> more = row.more();
+    Map<String, String> more = row.extraKeys();
     List<Precedence> precedes = new ArrayList<>();
     for (String other : splitValueOf(more, "precedes")) {
       precedes.add(Precedence.parse(other));
@@ -68,7 +68,7 @@ public record ListedRule(
           more.containsKey("per-value"),
           List.copyOf(precedes),
           splitValueOf(more, "follows"),
-          OwnOutput.of(more),
+          GeneratedOutputPolicy.of(more),
           (LintRule) Class.forName(PACKAGE + row.check()).getConstructor().newInstance());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
@@ -78,8 +78,8 @@ public record ListedRule(
     }
   }
 
-  private static List<String> splitValueOf(Map<String, String> more, String key) {
-    String text = more.get(key);
+  private static List<String> splitValueOf(Map<String, String> attributes, String key) {
+    String text = attributes.get(key);
     return text == null ? List.of() : List.of(text.split(" "));
   }
 }

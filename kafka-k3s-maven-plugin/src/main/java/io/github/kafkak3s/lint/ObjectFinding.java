@@ -10,30 +10,30 @@ import java.util.Optional;
  * A finding together with the Kubernetes objects that it refers to. This type is used only while a
  * bundle is being checked.
  *
- * @param about the name of the affected value, such as a Kafka config property, if the rule
+ * @param valueName the name of the affected value, such as a Kafka config property, if the rule
  *     provided it
  * @param host the affected host name, if the rule provided it
  * @param object the object that contains the finding's location
- * @param written the object as written in the source file, before an overlay renamed it or moved
- *     the value into another object
+ * @param sourceObject the object as written in the source file, before an overlay renamed it or
+ *     moved the value into another object
  * @param place the location in the bundle. The finding itself may instead point to the source that
  *     the value was generated from
- * @param first the finding that suppressions and baselines are matched against in place of this
- *     finding. It is either the first of several merged findings, or this finding at its location
- *     before a patch was applied
+ * @param canonicalFinding the finding that suppressions and baselines are matched against in place
+ *     of this finding. It is either the first of several merged findings, or this finding at its
+ *     location before a patch was applied
  * @param key the fingerprint key, which does not change when lines move, or an empty string if the
  *     finding is only counted
  */
 record ObjectFinding(
     Finding finding,
-    String about,
+    String valueName,
     String host,
     Optional<K8sObject> object,
-    Optional<K8sObject> written,
+    Optional<K8sObject> sourceObject,
     Place place,
-    Optional<ObjectFinding> first,
+    Optional<ObjectFinding> canonicalFinding,
     String key) {
-  private static final String BUILT = ", as built by ";
+  private static final String KUSTOMIZATION_NOTE_PREFIX = ", as built by ";
 
   /** Creates a finding that is located in the bundle itself. */
   ObjectFinding(
@@ -42,24 +42,33 @@ record ObjectFinding(
   }
 
   /** Returns a copy that wraps a different finding. */
-  ObjectFinding with(Finding other) {
-    return new ObjectFinding(other, about, host, object, written, place, first, key);
+  ObjectFinding with(Finding newFinding) {
+    return new ObjectFinding(
+        newFinding, valueName, host, object, sourceObject, place, canonicalFinding, key);
   }
 
   /** Returns a copy that is about the given host name. */
   ObjectFinding withHost(String name) {
-    return new ObjectFinding(finding, about, name, object, written, place, first, key);
+    return new ObjectFinding(
+        finding, valueName, name, object, sourceObject, place, canonicalFinding, key);
   }
 
   /** Returns a copy with its fingerprint key computed. */
   ObjectFinding withFingerprintKey() {
     return new ObjectFinding(
-        finding, about, host, object, written, place, first, Fingerprint.key(canonical()));
+        finding,
+        valueName,
+        host,
+        object,
+        sourceObject,
+        place,
+        canonicalFinding,
+        Fingerprint.key(canonical()));
   }
 
   /** Returns the finding that suppressions and baselines are matched against. */
   ObjectFinding canonical() {
-    return first.orElse(this);
+    return canonicalFinding.orElse(this);
   }
 
   /**
@@ -67,13 +76,13 @@ record ObjectFinding(
    * the given finding.
    */
   ObjectFinding identifiedBy(ObjectFinding other) {
-    boolean isFirst = place.equals(other.place) && about.equals(other.about);
+    boolean isFirst = place.equals(other.place) && valueName.equals(other.valueName);
     return new ObjectFinding(
         finding,
-        about,
+        valueName,
         host,
         object,
-        written,
+        sourceObject,
         place,
         isFirst ? Optional.empty() : Optional.of(other),
         key);
@@ -81,15 +90,15 @@ record ObjectFinding(
 
   /** Returns whether the finding is located in the object's own file and not in a patch. */
   boolean isInOwnFile() {
-    return written.isPresent()
+    return sourceObject.isPresent()
         && object.isPresent()
-        && written.get().equals(object.get().written())
-        && written.get().file().equals(place.file());
+        && sourceObject.get().equals(object.get().written())
+        && sourceObject.get().file().equals(place.file());
   }
 
   /** Returns a copy whose message states that it applies to the output of a kustomization. */
   ObjectFinding withKustomizationNote(String kustomization) {
-    return with(finding.withMessage(finding.message() + BUILT + kustomization));
+    return with(finding.withMessage(finding.message() + KUSTOMIZATION_NOTE_PREFIX + kustomization));
   }
 
   /**
@@ -97,7 +106,7 @@ record ObjectFinding(
    * namespaces that Kustomize changed are replaced by their original values in the message.
    */
   String keyIgnoringRenames() {
-    int end = finding.message().lastIndexOf(BUILT);
+    int end = finding.message().lastIndexOf(KUSTOMIZATION_NOTE_PREFIX);
     String message = end < 0 ? finding.message() : finding.message().substring(0, end);
     if (object.isPresent()) {
       K8sObject now = object.get();
@@ -110,10 +119,12 @@ record ObjectFinding(
   }
 
   private static String restoreOriginalName(
-      String text, String start, String now, String end, String before) {
-    return now.isEmpty() || now.equals(before)
+      String text, String prefix, String currentName, String suffix, String originalName) {
+    return currentName.isEmpty() || currentName.equals(originalName)
         ? text
-        : text.replace(start + now + end, before.isEmpty() ? "" : start + before + end);
+        : text.replace(
+            prefix + currentName + suffix,
+            originalName.isEmpty() ? "" : prefix + originalName + suffix);
   }
 
   String ruleId() {
@@ -122,7 +133,7 @@ record ObjectFinding(
 
   /** Returns whether two findings may refer to the same named value and host. */
   boolean mayShareValue(ObjectFinding other) {
-    return mayBeEqual(about, other.about) && mayBeEqual(host, other.host);
+    return mayBeEqual(valueName, other.valueName) && mayBeEqual(host, other.host);
   }
 
   private static boolean mayBeEqual(String one, String other) {

@@ -20,32 +20,32 @@ import java.util.function.Predicate;
 
 /** Finds the Kubernetes object that contains a source location. */
 final class ObjectIndex {
-  private final Map<String, NavigableMap<Start, K8sObject>> byFile = new HashMap<>();
+  private final Map<String, NavigableMap<Position, K8sObject>> byFile = new HashMap<>();
   private final Map<String, K8sObject> kustomizations = new HashMap<>();
 
   /**
    * The YAML keys and values that kustomizations added to objects, indexed by the file and position
    * at which they are defined.
    */
-  private final Map<String, NavigableMap<Start, List<Part>>> parts = new HashMap<>();
+  private final Map<String, NavigableMap<Position, List<PatchedValue>>> parts = new HashMap<>();
 
   /**
    * A YAML key or value that belongs to an object but is defined in another file, such as a patch.
    *
    * @param place the location of the definition
-   * @param first the location of the value that it replaced, or {@code place} if it replaced
-   *     nothing
+   * @param originalPlace the location of the value that it replaced, or {@code place} if it
+   *     replaced nothing
    */
-  private record Part(K8sObject object, Place place, Place first) {}
+  private record PatchedValue(K8sObject object, Place place, Place originalPlace) {}
 
   /** A position in a file. */
-  private record Start(int line, int column) implements Comparable<Start> {
-    static Start of(Place place) {
-      return new Start(place.line(), place.column());
+  private record Position(int line, int column) implements Comparable<Position> {
+    static Position of(Place place) {
+      return new Position(place.line(), place.column());
     }
 
     @Override
-    public int compareTo(Start other) {
+    public int compareTo(Position other) {
       return line != other.line
           ? Integer.compare(line, other.line)
           : Integer.compare(column, other.column);
@@ -55,7 +55,7 @@ final class ObjectIndex {
   ObjectIndex(ManifestSet manifests) {
     for (K8sObject object : manifests.objectsIncludingUnlisted()) {
       if (isGenerated(object)) {
-        addParts(object.node(), object);
+        addPatchedValues(object.node(), object);
       } else {
         add(object);
       }
@@ -70,7 +70,7 @@ final class ObjectIndex {
       }
       for (K8sObject object : manifests.objects()) {
         if (manifests.kustomized().changed().contains(object) && !isGenerated(object)) {
-          addParts(object.node(), object);
+          addPatchedValues(object.node(), object);
         }
       }
     }
@@ -91,18 +91,18 @@ final class ObjectIndex {
   private void add(K8sObject object) {
     byFile
         .computeIfAbsent(object.file(), file -> new TreeMap<>())
-        .put(Start.of(object.place()), object);
+        .put(Position.of(object.place()), object);
   }
 
   /** Recursively indexes the keys and values of an object that are defined in other files. */
-  private void addParts(YamlNode node, K8sObject object) {
+  private void addPatchedValues(YamlNode node, K8sObject object) {
     add(node.place(), locationBeforePatch(node), object);
     for (YamlMap.Entry entry : node.entriesAt()) {
-      add(entry.keyPlace(), entry.first().place(), object);
-      addParts(entry.value(), object);
+      add(entry.keyPlace(), entry.originalKey().place(), object);
+      addPatchedValues(entry.value(), object);
     }
     for (YamlNode item : node.itemsAt()) {
-      addParts(item, object);
+      addPatchedValues(item, object);
     }
   }
 
@@ -112,8 +112,8 @@ final class ObjectIndex {
    */
   private static Place locationBeforePatch(YamlNode node) {
     for (YamlMap.Entry entry : node.entriesAt()) {
-      Place first = entry.first().place();
-      if (entry.first() != entry.key() && entry.key().file().equals(node.file())) {
+      Place first = entry.originalKey().place();
+      if (entry.originalKey() != entry.key() && entry.key().file().equals(node.file())) {
         String pointer = first.pointer().substring(0, first.pointer().lastIndexOf('/'));
         return new Place(first.file(), first.line(), first.column(), pointer);
       }
@@ -121,23 +121,25 @@ final class ObjectIndex {
     return node.place();
   }
 
-  private void add(Place place, Place first, K8sObject object) {
-    if (!place.file().equals(object.file()) || !place.equals(first) || isGenerated(object)) {
+  private void add(Place place, Place originalPlace, K8sObject object) {
+    if (!place.file().equals(object.file())
+        || !place.equals(originalPlace)
+        || isGenerated(object)) {
       parts
           .computeIfAbsent(place.file(), file -> new TreeMap<>())
-          .computeIfAbsent(Start.of(place), start -> new ArrayList<>())
-          .add(new Part(object, place, first));
+          .computeIfAbsent(Position.of(place), start -> new ArrayList<>())
+          .add(new PatchedValue(object, place, originalPlace));
     }
   }
 
   /**
    * Returns a finding together with the objects that contain its location.
    *
-   * @param checked the object that the rule checked, or null. It identifies the right object if one
-   *     patch applies to several objects
+   * @param checkedObject the object that the rule checked, or null. It identifies the right object
+   *     if one patch applies to several objects
    */
-  ObjectFinding locate(Finding finding, String about, K8sObject checked) {
-    return locate(finding, about, checked, object -> false);
+  ObjectFinding locate(Finding finding, String valueName, K8sObject checkedObject) {
+    return locate(finding, valueName, checkedObject, object -> false);
   }
 
   /**
@@ -146,10 +148,10 @@ final class ObjectIndex {
    */
   ObjectFinding locate(
       Finding finding,
-      String about,
-      K8sObject checked,
+      String valueName,
+      K8sObject checkedObject,
       Predicate<Optional<K8sObject>> isUnrelated) {
-    Part part = partAt(finding, checked, isUnrelated);
+    PatchedValue part = patchedValueAt(finding, checkedObject, isUnrelated);
     Optional<K8sObject> object =
         part == null ? objectAt(finding.place()) : Optional.of(part.object());
     K8sObject kustomization = kustomizations.get(finding.place().file());
@@ -159,13 +161,13 @@ final class ObjectIndex {
     }
     ObjectFinding found = new ObjectFinding(
         finding,
-        about,
+        valueName,
         object,
         kustomization == null ? object.map(K8sObject::written) : Optional.of(kustomization));
-    return part == null || part.first().equals(part.place())
+    return part == null || part.originalPlace().equals(part.place())
         ? found
-        : found.identifiedBy(
-            locate(finding.withLocations(part.first(), List.of()), about, part.object()));
+        : found.identifiedBy(locate(
+            finding.withLocations(part.originalPlace(), List.of()), valueName, part.object()));
   }
 
   /**
@@ -173,16 +175,18 @@ final class ObjectIndex {
    * objects, prefers the checked object, then an object named in the message, then an object
    * related to Kafka.
    */
-  private Part partAt(
-      Finding finding, K8sObject checked, Predicate<Optional<K8sObject>> isUnrelated) {
+  private PatchedValue patchedValueAt(
+      Finding finding, K8sObject checkedObject, Predicate<Optional<K8sObject>> isUnrelated) {
     Place place = finding.place();
-    NavigableMap<Start, List<Part>> ofFile = parts.get(place.file());
-    Map.Entry<Start, List<Part>> last = ofFile == null ? null : ofFile.floorEntry(Start.of(place));
+    NavigableMap<Position, List<PatchedValue>> ofFile = parts.get(place.file());
+    Map.Entry<Position, List<PatchedValue>> last =
+        ofFile == null ? null : ofFile.floorEntry(Position.of(place));
     if (last == null) {
       return null;
     }
     String words = finding.message().replaceAll("[,:;]", " ") + " ";
-    Comparator<Part> order = Comparator.comparing((Part part) -> part.object().equals(checked))
+    Comparator<PatchedValue> order = Comparator.comparing(
+            (PatchedValue part) -> part.object().equals(checkedObject))
         .thenComparing(part -> words.contains(part.object().displayName() + " "))
         .thenComparing(part -> !isUnrelated.test(Optional.of(part.object())));
     // Match by JSON pointer, because all lines of a block scalar share the scalar's pointer.
@@ -197,11 +201,11 @@ final class ObjectIndex {
    * the file, because a finding may point to line 1, before any object starts.
    */
   private Optional<K8sObject> objectAt(Place place) {
-    NavigableMap<Start, K8sObject> objects = byFile.get(place.file());
+    NavigableMap<Position, K8sObject> objects = byFile.get(place.file());
     if (objects == null) {
       return Optional.empty();
     }
-    Map.Entry<Start, K8sObject> last = objects.floorEntry(Start.of(place));
+    Map.Entry<Position, K8sObject> last = objects.floorEntry(Position.of(place));
     return Optional.of(last != null ? last.getValue() : objects.firstEntry().getValue());
   }
 }

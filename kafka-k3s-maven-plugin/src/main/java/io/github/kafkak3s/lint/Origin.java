@@ -11,14 +11,15 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Origin {
   /** The mapping for hand-written manifests, which are not generated from another file. */
-  Origin ITSELF = value -> Optional.empty();
+  Origin HAND_WRITTEN = value -> Optional.empty();
 
   /**
    * A manifest value that a finding refers to.
    *
    * @param field the kafka.yaml field to change in order to fix the finding, or an empty string if
    *     the field should be derived from the value
-   * @param about the name of the value, such as a Kafka config property, if the rule provided it
+   * @param valueName the name of the value, such as a Kafka config property, if the rule provided
+   *     it
    * @param object the object that contains the value
    * @param pointer the JSON pointer of the value within the object
    * @param place the location of the value
@@ -26,7 +27,7 @@ public interface Origin {
    *     map or list
    */
   record Value(
-      String field, String about, K8sObject object, String pointer, Place place, String text) {}
+      String field, String valueName, K8sObject object, String pointer, Place place, String text) {}
 
   /**
    * The source of a value.

@@ -10,7 +10,7 @@ public final class Placeholder {
       changeme changeit changethis replaceme replacethis password passw0rd passwd mypassword secret \
       mysecret placeholder example dummy todo tbd fixme \
       """.split(" "));
-  private static final List<String> BEGINNINGS =
+  private static final List<String> PREFIXES =
       List.of("your-", "your_", "your ", "insert-", "insert_", "replace-with-", "replace_with_");
 
   private Placeholder() {}
@@ -20,7 +20,7 @@ public final class Placeholder {
     if (word.length() > 2 && word.startsWith("<") && word.endsWith(">")) {
       return true;
     }
-    if (BEGINNINGS.stream().anyMatch(word::startsWith)) {
+    if (PREFIXES.stream().anyMatch(word::startsWith)) {
       return true;
     }
     String letters = word.replace("-", "").replace("_", "").replace("!", "");

@@ -6,11 +6,11 @@ import java.util.Locale;
  * Declares that a rule supersedes a less specific rule, whose overlapping findings are hidden.
  *
  * @param ruleId the ID of the less specific rule
- * @param where the scope within which two findings count as overlapping
+ * @param scope the scope within which two findings count as overlapping
  */
-public record Precedence(String ruleId, Where where) {
+public record Precedence(String ruleId, Scope scope) {
   /** The scope within which two findings overlap. */
-  enum Where {
+  enum Scope {
     /** Findings overlap if they have the same file, line and JSON pointer. */
     VALUE,
     /** Findings overlap if they are in the same Kubernetes object. */
@@ -26,12 +26,12 @@ public record Precedence(String ruleId, Where where) {
 
   /**
    * Parses a rule ID with an optional scope prefix, such as {@code object:KK3009}. The default
-   * scope is {@link Where#VALUE}.
+   * scope is {@link Scope#VALUE}.
    */
   static Precedence parse(String text) {
     int colon = text.indexOf(':');
     return new Precedence(
         text.substring(colon + 1),
-        colon < 0 ? Where.VALUE : Where.valueOf(text.substring(0, colon).toUpperCase(Locale.ROOT)));
+        colon < 0 ? Scope.VALUE : Scope.valueOf(text.substring(0, colon).toUpperCase(Locale.ROOT)));
   }
 }

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.lint;
 
-import java.util.function.Function;
-import java.util.Map;
 import io.github.kafkak3s.core.diagnostics.Finding;
 import io.github.kafkak3s.core.diagnostics.Fix;
 import io.github.kafkak3s.core.diagnostics.Impact;
@@ -13,7 +11,9 @@ import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Collects the findings of one rule in one bundle. */
 public final class Reporter {
@@ -34,8 +34,8 @@ public final class Reporter {
    * Sets the object being checked. A finding's location alone may not identify the object, because
    * one line of a patch can change several objects.
    */
-  Reporter forObject(K8sObject checked) {
-    object = checked;
+  Reporter forObject(K8sObject checkedObject) {
+    object = checkedObject;
     return this;
   }
 
@@ -93,11 +93,11 @@ public final class Reporter {
      *
      * @throws IllegalArgumentException if the severity exceeds the rule's maximum in the rule table
      */
-    public FindingBuilder severity(Severity other) {
-      if (other.compareTo(asked.maxSeverity()) < 0) {
+    public FindingBuilder severity(Severity newSeverity) {
+      if (newSeverity.compareTo(asked.maxSeverity()) < 0) {
         throw new IllegalArgumentException(finding.rule().id() + " does not allow this severity");
       }
-      return with(finding.withSeverity(other));
+      return with(finding.withSeverity(newSeverity));
     }
 
     /**
@@ -110,8 +110,8 @@ public final class Reporter {
     }
 
     /** Overrides the rule's default impact for this finding. */
-    public FindingBuilder impact(Impact ofCase) {
-      return with(finding.withImpact(ofCase));
+    public FindingBuilder impact(Impact newImpact) {
+      return with(finding.withImpact(newImpact));
     }
 
     /** Describes the observed run-time effect of the problem, in the present tense. */
@@ -131,8 +131,8 @@ public final class Reporter {
     }
 
     /** Adds a related source location. */
-    public FindingBuilder related(Place other, String text) {
-      related.add(new Related(other, text));
+    public FindingBuilder related(Place location, String text) {
+      related.add(new Related(location, text));
       return this;
     }
 
@@ -167,8 +167,8 @@ public final class Reporter {
       return this;
     }
 
-    private FindingBuilder with(Finding other) {
-      finding = other;
+    private FindingBuilder with(Finding newFinding) {
+      finding = newFinding;
       return this;
     }
 

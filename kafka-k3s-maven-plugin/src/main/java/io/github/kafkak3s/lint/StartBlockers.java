@@ -68,7 +68,7 @@ final class StartBlockers {
     // Kafka stops when its ZooKeeper stops. If ZooKeeper runs as several workloads, a majority may
     // survive the failure of one workload.
     List<Workload> zooKeeper =
-        ZooKeeper.findWorkloadsUsedBy(found.subject().bundle(), cluster.nodes());
+        ZooKeeper.findWorkloadsUsedBy(found.input().bundle(), cluster.nodes());
     for (ObjectFinding each : found.findings()) {
       Finding finding = each.finding();
       if (each.object().isPresent()
@@ -90,13 +90,13 @@ final class StartBlockers {
 
   private boolean dependsOn(Workload workload, K8sObject object, Impact impact) {
     if (!Deployer.of(object).isEmpty()) {
-      return found.subject().bundle().set().deployers().stream()
+      return found.input().bundle().set().deployers().stream()
           .anyMatch(deployer -> deployer.object().equals(object));
     }
     if (object.is("NetworkPolicy")) {
       // A NetworkPolicy that the API server rejects does not block any traffic.
       return impact != Impact.REJECTED
-          && found.subject().bundle().policiesOf(workload).stream()
+          && found.input().bundle().policiesOf(workload).stream()
               .anyMatch(policy -> policy.object().equals(object));
     }
     boolean isCertificate = object.is("Certificate");

@@ -40,7 +40,7 @@ final class Suppressions {
    * A rule ID and the scope in which the rule is suppressed. The scope is either a {@link Line} or
    * the YAML node of an object.
    */
-  private record Key(String ruleId, Object subject) {}
+  private record Key(String ruleId, Object scope) {}
 
   private record Line(String file, int number) {
     static Line of(Place place) {
@@ -89,7 +89,7 @@ final class Suppressions {
     }
     for (IgnoreComment comment : comments) {
       Place place = new Place(comment.file(), comment.line(), comment.column(), "");
-      List<Line> lines = List.of(Line.of(place), new Line(comment.file(), comment.target()));
+      List<Line> lines = List.of(Line.of(place), new Line(comment.file(), comment.targetLine()));
       add(Suppression.parse(place, comment.text()), new HashSet<>(lines));
     }
   }
@@ -105,7 +105,7 @@ final class Suppressions {
     }
   }
 
-  private void add(Suppression suppression, Set<?> subjects) {
+  private void add(Suppression suppression, Set<?> scopes) {
     Optional<String> fault = validationError(suppression);
     if (fault.isPresent()) {
       reportInvalid(suppression.place(), fault.get(), "");
@@ -123,7 +123,7 @@ final class Suppressions {
       // Do not report suppressions of retired rules as unused.
       entry.used = row.get().isRetired();
       entries.add(entry);
-      subjects.forEach(subject -> bySubject
+      scopes.forEach(subject -> bySubject
           .computeIfAbsent(new Key(ruleId, subject), key -> new ArrayList<>())
           .add(entry));
     }
@@ -168,8 +168,8 @@ final class Suppressions {
     // findings point to the original file, so check both locations.
     subjects.add(Line.of(found.finding().place()));
     subjects.add(Line.of(found.place()));
-    if (found.first().isPresent()) {
-      subjects.add(Line.of(found.first().get().place()));
+    if (found.canonicalFinding().isPresent()) {
+      subjects.add(Line.of(found.canonicalFinding().get().place()));
     }
     found.object().ifPresent(object -> subjects.add(object.node()));
     boolean covered = false;
@@ -202,7 +202,7 @@ final class Suppressions {
    * Returns findings for invalid and unused suppressions. Call this method after all findings have
    * been processed.
    */
-  List<Finding> faults() {
+  List<Finding> invalidOrUnusedSuppressions() {
     for (Entry entry : entries) {
       if (!entry.used && !shared.contains(entry.suppression.place().file())) {
         faults.add(

@@ -30,10 +30,10 @@ import java.util.regex.Pattern;
  * that stop ZooKeeper or lose its data.
  */
 final class UnrelatedWorkloads {
-  private static final Pattern NOT_HOST = Pattern.compile("[^A-Za-z0-9.-]+");
-  private static final Pattern NOT_PROGRAM = Pattern.compile("[^A-Za-z0-9._-]+");
+  private static final Pattern HOST_SEPARATOR = Pattern.compile("[^A-Za-z0-9.-]+");
+  private static final Pattern PROGRAM_SEPARATOR = Pattern.compile("[^A-Za-z0-9._-]+");
 
-  private static final Set<Impact> FATAL = Set.of(
+  private static final Set<Impact> FATAL_IMPACTS = Set.of(
       Impact.NOT_APPLIED,
       Impact.RECORDS_LOST,
       Impact.CANNOT_RUN,
@@ -69,16 +69,16 @@ final class UnrelatedWorkloads {
     return !contains(found.object())
         || ofZooKeeper.contains(found.object().get())
             && found.finding().severity() != Severity.INFO
-            && FATAL.contains(found.finding().impact());
+            && FATAL_IMPACTS.contains(found.finding().impact());
   }
 
   private List<ResolvedHost> hostsThatKafkaConnectsTo() {
     List<ResolvedHost> hosts = new ArrayList<>();
     for (KafkaNode node : bundle.firstNodes()) {
       for (NodeOption option : node.declared().all()) {
-        String value = option.isWritten() ? option.value().orElse("") : "";
+        String value = option.isExplicit() ? option.value().orElse("") : "";
         if (value.indexOf(':') >= 0) {
-          for (String host : NOT_HOST.split(value)) {
+          for (String host : HOST_SEPARATOR.split(value)) {
             hosts.add(bundle.dns().resolve(host, node.workload()));
           }
         }
@@ -103,19 +103,19 @@ final class UnrelatedWorkloads {
   private static boolean hasTools(Container container) {
     return container.image().kafkaImageFamily().isKnown()
         || container.commandLine().stream()
-            .flatMap(word -> NOT_PROGRAM.splitAsStream(word.text()))
+            .flatMap(word -> PROGRAM_SEPARATOR.splitAsStream(word.text()))
             .anyMatch(program -> KafkaTool.of(program).isPresent());
   }
 
   /** Adds a workload, the objects it references and the objects that select its pods. */
-  private void addObjects(Workload workload, Set<K8sObject> added) {
-    added.add(workload.object());
+  private void addObjects(Workload workload, Set<K8sObject> result) {
+    result.add(workload.object());
     String namespace = workload.object().namespace();
     for (Reference reference : Reference.of(workload)) {
-      bundle.set().find(reference.kind(), namespace, reference.name()).ifPresent(added::add);
+      bundle.set().find(reference.kind(), namespace, reference.name()).ifPresent(result::add);
     }
-    bundle.servicesOf(workload).stream().map(Service::object).forEach(added::add);
-    bundle.budgetsOf(workload).stream().map(DisruptionBudget::object).forEach(added::add);
-    bundle.policiesOf(workload).stream().map(NetworkPolicy::object).forEach(added::add);
+    bundle.servicesOf(workload).stream().map(Service::object).forEach(result::add);
+    bundle.budgetsOf(workload).stream().map(DisruptionBudget::object).forEach(result::add);
+    bundle.policiesOf(workload).stream().map(NetworkPolicy::object).forEach(result::add);
   }
 }

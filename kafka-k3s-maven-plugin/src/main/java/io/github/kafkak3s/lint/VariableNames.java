@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewrites Kafka property names in help texts to environment variable names, such as {@code
- * log.dirs} to {@code KAFKA_LOG_DIRS}. Names are rewritten only if all Kafka nodes of the bundle
- * are configured through environment variables.
+ * Rewrites Kafka property names in help texts to environment variable names, such as
+ * {@code log.dirs} to {@code KAFKA_LOG_DIRS}. Names are rewritten only if all Kafka nodes of the
+ * bundle are configured through environment variables.
  */
 final class VariableNames {
   private static final Pattern OPTION =

@@ -90,15 +90,16 @@ public record ExternalAccess(
   }
 
   private static void addServicePaths(
-      Service service, Service.Port port, NodeListener listener, List<ExternalAccess> all) {
+      Service service, Service.Port port, NodeListener listener, List<ExternalAccess> paths) {
     if (service.type().equals("NodePort")) {
       int opened = Ports.parsePort(port.node().textAt("nodePort"));
-      all.add(new ExternalAccess(Type.NODE_PORT, service.object(), listener, opened, port.place()));
+      paths.add(
+          new ExternalAccess(Type.NODE_PORT, service.object(), listener, opened, port.place()));
     }
     if (service.type().equals("LoadBalancer")
         || !service.isHeadless()
             && !service.object().node().itemsAt("spec", "externalIPs").isEmpty()) {
-      all.add(
+      paths.add(
           new ExternalAccess(Type.ADDRESS, service.object(), listener, port.port(), port.place()));
     }
   }
@@ -108,27 +109,27 @@ public record ExternalAccess(
       Service service,
       Service.Port port,
       NodeListener listener,
-      List<ExternalAccess> all) {
+      List<ExternalAccess> paths) {
     for (Route route : routes) {
       for (Route.Target target : route.targets()) {
         if (target.refersTo(service, port)) {
           Type type = route.isHttp() ? Type.HTTP_ROUTE : Type.ROUTE;
-          for (int opened : target.opened()) {
-            all.add(new ExternalAccess(type, route.object(), listener, opened, target.place()));
+          for (int opened : target.proxyPorts()) {
+            paths.add(new ExternalAccess(type, route.object(), listener, opened, target.place()));
           }
         }
       }
     }
   }
 
-  private static void addHostPortPaths(KafkaNode node, List<ExternalAccess> all) {
+  private static void addHostPortPaths(KafkaNode node, List<ExternalAccess> paths) {
     K8sObject object = node.workload().object();
     if (node.workload().isOnHostNetwork()) {
       Place place = node.workload().podSpec().at("hostNetwork").place();
       for (NodeListener listener : node.listeners()) {
         int port = listener.bind().port();
         listener(node, port)
-            .ifPresent(each -> all.add(new ExternalAccess(Type.HOST, object, each, port, place)));
+            .ifPresent(each -> paths.add(new ExternalAccess(Type.HOST, object, each, port, place)));
       }
       return;
     }
@@ -138,7 +139,7 @@ public record ExternalAccess(
           ? Optional.empty()
           : listener(node, Ports.parsePort(each.textAt("containerPort")));
       if (listener.isPresent()) {
-        all.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.place()));
+        paths.add(new ExternalAccess(Type.HOST, object, listener.get(), opened, each.place()));
       }
     }
   }

@@ -50,9 +50,9 @@ public record LintContext(
     guarantees = List.copyOf(guarantees);
   }
 
-  public LintContext withNodes(List<KubernetesNode> others) {
+  public LintContext withNodes(List<KubernetesNode> newNodes) {
     return new LintContext(
-        Optional.of(others),
+        Optional.of(newNodes),
         kubernetes,
         loadBalancer,
         release,
@@ -66,7 +66,7 @@ public record LintContext(
    * Returns a copy with the {@code min.insync.replicas} that is in effect on the running cluster,
    * for when it differs from the value in the bundle.
    */
-  public LintContext withMinIsr(int kept) {
+  public LintContext withMinIsr(int runningMinIsr) {
     return new LintContext(
         nodes,
         kubernetes,
@@ -75,7 +75,7 @@ public record LintContext(
         secrets,
         isGenerated,
         guarantees,
-        Optional.of(kept));
+        Optional.of(runningMinIsr));
   }
 
   /** Returns the Kubernetes nodes that accept pods, or empty if the nodes are unknown. */

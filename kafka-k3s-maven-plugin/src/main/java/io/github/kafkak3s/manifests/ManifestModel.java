@@ -149,8 +149,8 @@ public record ManifestModel(
    * Returns the storage class with the name that a PVC specifies, or the default class if the PVC
    * specifies none.
    */
-  public StorageClass storageClass(Optional<String> written) {
-    return StorageClass.of(set.objects(), written);
+  public StorageClass storageClass(Optional<String> storageClassName) {
+    return StorageClass.of(set.objects(), storageClassName);
   }
 
   /** Returns the Services that select the pods of a workload. */
@@ -216,7 +216,7 @@ public record ManifestModel(
    * Returns whether any command or script in the bundle contains all the given strings. Used to
    * detect changes that a Job or hook may make to the cluster after startup.
    */
-  public boolean hasScriptWith(String... words) {
+  public boolean hasScriptWith(String... substrings) {
     List<String> scripts = new ArrayList<>();
     for (Workload workload : workloads) {
       for (Container container : workload.allContainers()) {
@@ -229,7 +229,7 @@ public record ManifestModel(
     for (K8sObject object : set.ofKind("ConfigMap")) {
       scripts.addAll(K8sObject.toStringMap(object.node().at("data")).values());
     }
-    return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, words));
+    return scripts.stream().anyMatch(script -> ContainerScript.containsAll(script, substrings));
   }
 
   /**

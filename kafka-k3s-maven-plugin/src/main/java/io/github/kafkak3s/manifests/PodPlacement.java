@@ -28,8 +28,8 @@ public final class PodPlacement {
    * Labels that many Kubernetes nodes have in common. A selector that uses only these labels does
    * not pin a pod to a node.
    */
-  private static final Set<String> COMMON = Set.of(
-      NodeRequirements.SYSTEM,
+  private static final Set<String> COMMON_NODE_LABELS = Set.of(
+      NodeRequirements.OPERATING_SYSTEM,
       NodeRequirements.ARCHITECTURE,
       NodeRequirements.ZONE,
       "topology.kubernetes.io/region");
@@ -194,7 +194,7 @@ public final class PodPlacement {
   public static boolean isPinned(Workload workload) {
 
     Set<String> labels = NodeRequirements.of(workload).labels();
-    labels.removeAll(COMMON);
+    labels.removeAll(COMMON_NODE_LABELS);
     return workload.object().is("DaemonSet") || !labels.isEmpty();
   }
 }

@@ -112,21 +112,21 @@ public record PolicyView(ManifestModel bundle) {
 
   /**
    * Returns the NetworkPolicy, if any, that blocks a connection in the given direction, considering
-   * the policies that select the workload {@code side}. Named ports are resolved against the pod
-   * that receives the connection.
+   * the policies that select the workload {@code selectedWorkload}. Named ports are resolved
+   * against the pod that receives the connection.
    */
   private Optional<Block> findBlock(
-      String direction, Workload side, String protocol, int port, Peer other) {
+      String direction, Workload selectedWorkload, String protocol, int port, Peer remotePeer) {
     boolean isIngress = direction.equals("ingress");
     String peers = isIngress ? "from" : "to";
-    Optional<Workload> target = isIngress ? Optional.of(side) : other.workload();
+    Optional<Workload> target = isIngress ? Optional.of(selectedWorkload) : remotePeer.workload();
     NetworkPolicy first = null;
-    for (NetworkPolicy policy : bundle.policiesOf(side)) {
+    for (NetworkPolicy policy : bundle.policiesOf(selectedWorkload)) {
       if (isIngress ? policy.limitsIngress() : policy.limitsEgress()) {
         first = first == null ? policy : first;
         for (YamlNode rule : policy.object().node().itemsAt("spec", direction)) {
           if (mayAllowPort(rule, protocol, port, target)
-              && mayAllowPeer(rule, peers, policy, other)) {
+              && mayAllowPeer(rule, peers, policy, remotePeer)) {
             return Optional.empty();
           }
         }
@@ -149,27 +149,27 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   private static boolean matchesPort(
-      YamlNode written, String protocol, int port, Optional<Workload> target) {
-    String protocolOrDefault = written.textAt("protocol");
+      YamlNode portEntry, String protocol, int port, Optional<Workload> target) {
+    String protocolOrDefault = portEntry.textAt("protocol");
     if (!(protocolOrDefault.isEmpty() ? "TCP" : protocolOrDefault).equals(protocol)) {
       return false;
     }
-    String text = written.textAt("port");
+    String text = portEntry.textAt("port");
     if (text.isEmpty()) {
       return true;
     }
     int first = Ports.parsePort(text);
-    int last = Math.max(first, Ports.parsePort(written.textAt("endPort")));
+    int last = Math.max(first, Ports.parsePort(portEntry.textAt("endPort")));
     if (first > 0) {
       return first <= port && port <= last;
     }
     return target.isEmpty() || Ports.resolve(target.get(), text).equals(Optional.of(port));
   }
 
-  private boolean mayAllowPeer(YamlNode rule, String field, NetworkPolicy policy, Peer other) {
+  private boolean mayAllowPeer(YamlNode rule, String field, NetworkPolicy policy, Peer remotePeer) {
     List<YamlNode> peers = rule.itemsAt(field);
     for (YamlNode peer : peers) {
-      if (peer.at("ipBlock") != null || maySelect(peer, policy.object().namespace(), other)) {
+      if (peer.at("ipBlock") != null || maySelect(peer, policy.object().namespace(), remotePeer)) {
         return true;
       }
     }
@@ -177,26 +177,26 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /** Returns whether an entry of {@code from} or {@code to} may select the peer. */
-  private boolean maySelect(YamlNode peer, String namespace, Peer other) {
-    if (other.equals(Peer.OUTSIDE)) {
+  private boolean maySelect(YamlNode peer, String namespace, Peer remotePeer) {
+    if (remotePeer.equals(Peer.OUTSIDE)) {
       return peer.at("namespaceSelector") != null;
     }
-    if (other.equals(Peer.HOST)) {
+    if (remotePeer.equals(Peer.HOST)) {
       return false;
     }
-    if (other.except().isPresent()) {
-      return !selectsOnly(peer, other.except().get());
+    if (remotePeer.except().isPresent()) {
+      return !selectsOnly(peer, remotePeer.except().get());
     }
     YamlNode pods = peer.at("podSelector");
-    if (other.workload().isEmpty()) {
+    if (remotePeer.workload().isEmpty()) {
       // The peer is the cluster DNS. If the policy has no namespace, assume that it is not applied
       // to kube-system.
       boolean isThere = peer.at("namespaceSelector") == null
-          ? namespace.equals(other.namespace())
-          : maySelectNamespace(peer, namespace, other.namespace());
+          ? namespace.equals(remotePeer.namespace())
+          : maySelectNamespace(peer, namespace, remotePeer.namespace());
       return isThere && (pods == null || Selector.of(pods).matches(DNS_LABELS));
     }
-    Workload workload = other.workload().get();
+    Workload workload = remotePeer.workload().get();
     return maySelectNamespace(peer, namespace, workload.object().namespace())
         && (pods == null || workload.isSelectedBy(Selector.of(pods)));
   }
@@ -218,12 +218,12 @@ public record PolicyView(ManifestModel bundle) {
   /**
    * Returns whether a peer entry may select pods in a namespace.
    *
-   * @param own the namespace of the policy
+   * @param policyNamespace the namespace of the policy
    */
-  private boolean maySelectNamespace(YamlNode peer, String own, String namespace) {
+  private boolean maySelectNamespace(YamlNode peer, String policyNamespace, String namespace) {
     YamlNode written = peer.at("namespaceSelector");
     if (written == null) {
-      return K8sObject.maybeSameNamespace(own, namespace);
+      return K8sObject.maybeSameNamespace(policyNamespace, namespace);
     }
     Selector selector = Selector.of(written);
     if (selector.isEmpty() || namespace.isEmpty()) {

@@ -28,17 +28,19 @@ import java.util.regex.Pattern;
  * @param targets the Service ports that the route forwards to
  */
 public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
-  private static final Set<String> HTTP = Set.of("Ingress", "IngressRoute", "HTTPRoute");
-  private static final Set<String> TCP =
+  private static final Set<String> HTTP_ROUTE_KINDS =
+      Set.of("Ingress", "IngressRoute", "HTTPRoute");
+  private static final Set<String> TCP_ROUTE_KINDS =
       Set.of("IngressRouteTCP", "TCPRoute", "TLSRoute", "TCPIngress");
 
-  private static final Map<String, Integer> TRAEFIK = Map.of("web", 80, "websecure", 443);
+  private static final Map<String, Integer> TRAEFIK_DEFAULT_PORTS =
+      Map.of("web", 80, "websecure", 443);
 
   /** Annotation keywords that make ingress controllers forward raw TCP connections. */
   private static final List<String> PASSTHROUGH_KEYWORDS = List.of("passthrough", "tcp", "stream");
 
   /** The syntax of an ingress-nginx TCP service entry (see "Exposing TCP and UDP services"). */
-  private static final Pattern NGINX =
+  private static final Pattern NGINX_TCP_ENTRY =
       Pattern.compile("([a-z0-9-]{1,63})/([a-z0-9-]{1,63}):([a-z0-9-]{1,15})(:PROXY)?(:PROXY)?");
 
   /**
@@ -47,17 +49,17 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * @param namespace the Service's namespace
    * @param service the Service's name
    * @param port the port's number or name
-   * @param opened the external ports of the proxy that forward to this port; 0 represents an
+   * @param proxyPorts the external ports of the proxy that forward to this port; 0 represents an
    *     unknown port
    * @param place the source location where the route refers to the Service
    */
   public record Target(
-      String namespace, String service, String port, List<Integer> opened, Place place) {
-    boolean refersTo(Service given, Service.Port of) {
-      return service.equals(given.name())
-          && K8sObject.maybeSameNamespace(namespace, given.object().namespace())
-          && (port.equals(of.name()) && !port.isEmpty()
-              || Ports.parsePort(port) == of.port() && of.port() > 0);
+      String namespace, String service, String port, List<Integer> proxyPorts, Place place) {
+    boolean refersTo(Service candidate, Service.Port servicePort) {
+      return service.equals(candidate.name())
+          && K8sObject.maybeSameNamespace(namespace, candidate.object().namespace())
+          && (port.equals(servicePort.name()) && !port.isEmpty()
+              || Ports.parsePort(port) == servicePort.port() && servicePort.port() > 0);
     }
   }
 
@@ -65,12 +67,12 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   public static List<Route> findAll(ManifestModel bundle) {
     List<Route> routes = new ArrayList<>();
     for (K8sObject object : bundle.set().objects()) {
-      boolean isHttp = HTTP.contains(object.kind());
-      if (isHttp || TCP.contains(object.kind())) {
+      boolean isHttp = HTTP_ROUTE_KINDS.contains(object.kind());
+      if (isHttp || TCP_ROUTE_KINDS.contains(object.kind())) {
         routes.add(new Route(
             object,
             isHttp && !isPassthrough(object),
-            targets(object, opened(object, bundle.set()))));
+            targets(object, findProxyPorts(object, bundle.set()))));
       } else if (object.is("ConfigMap")) {
         parseNginxTcpServices(object).ifPresent(routes::add);
       }
@@ -100,7 +102,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
   }
 
   /** Returns the proxy ports that a route is attached to; 0 means an unknown port. */
-  private static List<Integer> opened(K8sObject route, ManifestSet set) {
+  private static List<Integer> findProxyPorts(K8sObject route, ManifestSet set) {
     List<Integer> ports = new ArrayList<>();
     for (YamlNode entryPoint : route.node().itemsAt("spec", "entryPoints")) {
       ports.add(traefikEntryPointPort(entryPoint.textAt(), set));
@@ -133,7 +135,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
    * Returns the exposed port of a Traefik entry point, from the values of the K3s Traefik chart.
    */
   private static int traefikEntryPointPort(String entryPoint, ManifestSet set) {
-    int port = TRAEFIK.getOrDefault(entryPoint, 0);
+    int port = TRAEFIK_DEFAULT_PORTS.getOrDefault(entryPoint, 0);
     for (K8sObject object : set.objects()) {
       if (object.name().equals("traefik") && object.kind().startsWith("Helm")) {
         YamlNode values = YamlReader.readOne(
@@ -149,7 +151,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     return port;
   }
 
-  private static List<Target> targets(K8sObject object, List<Integer> opened) {
+  private static List<Target> targets(K8sObject object, List<Integer> proxyPorts) {
     List<YamlNode> named = new ArrayList<>();
     for (String field : List.of("routes", "rules")) {
       for (YamlNode rule : object.node().itemsAt("spec", field)) {
@@ -173,7 +175,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
               each.textAt("port", "number"),
               each.textAt("port", "name"),
               each.textAt("servicePort")),
-          opened,
+          proxyPorts,
           each.place()));
     }
     return List.copyOf(targets);
@@ -193,7 +195,7 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     for (YamlMap.Entry entry : object.node().entriesAt("data")) {
       int opened = Ports.parsePort(entry.name());
       if (opened > 0) {
-        Matcher to = NGINX.matcher(entry.value().textAt().trim());
+        Matcher to = NGINX_TCP_ENTRY.matcher(entry.value().textAt().trim());
         if (to.matches()) {
           targets.add(
               new Target(to.group(1), to.group(2), to.group(3), List.of(opened), entry.keyPlace()));

@@ -28,12 +28,12 @@ public record ToolCommands(
     String server,
     boolean isSecured,
     boolean hasCommandConfig) {
-  private static final String CLIENT = "/etc/kafka-k3s/client.properties";
+  private static final String CLIENT_PROPERTIES_PATH = "/etc/kafka-k3s/client.properties";
 
   private static final int DEFAULT_PORT = 9092;
 
   /** The commands for the example cluster used in the documentation. */
-  public static final ToolCommands OF_DOCS =
+  public static final ToolCommands DOCS_EXAMPLE =
       new ToolCommands("kafka", "kafka-0", KafkaImage.APACHE, "kafka-bootstrap:9092", false, true);
 
   /** Returns the commands to run in the pod of the given Kafka node. */
@@ -93,14 +93,14 @@ public record ToolCommands(
   }
 
   /** Returns a copy whose commands also work with the given older Kafka release. */
-  public ToolCommands compatibleWith(KafkaRelease older) {
+  public ToolCommands compatibleWith(KafkaRelease olderRelease) {
     return new ToolCommands(
         namespace,
         pod,
         image,
         server,
         isSecured,
-        hasCommandConfig && older.has(Threshold.COMMAND_CONFIG));
+        hasCommandConfig && olderRelease.has(Threshold.COMMAND_CONFIG));
   }
 
   /**
@@ -110,23 +110,23 @@ public record ToolCommands(
   public String connectionArguments(String tool) {
     String option =
         tool.equals("kafka-cluster") && !hasCommandConfig ? "--config" : "--command-config";
-    return isSecured ? server + " " + option + " " + CLIENT : server;
+    return isSecured ? server + " " + option + " " + CLIENT_PROPERTIES_PATH : server;
   }
 
   /**
    * Returns the {@code kubectl exec} command line that runs a Kafka tool.
    *
    * @param tool the tool's name, such as {@code kafka-topics}
-   * @param verb the subcommand that precedes {@code --bootstrap-server}, or an empty string
+   * @param subcommand the subcommand that precedes {@code --bootstrap-server}, or an empty string
    * @param arguments the remaining arguments, such as {@code --describe}
    */
-  public String buildCommandLine(String tool, String verb, String arguments) {
+  public String buildCommandLine(String tool, String subcommand, String arguments) {
     return "kubectl -n %s exec %s -c kafka -- %s%s --bootstrap-server %s %s"
         .formatted(
             namespace,
             pod,
             image.toolPath(tool),
-            verb.isEmpty() ? "" : " " + verb,
+            subcommand.isEmpty() ? "" : " " + subcommand,
             connectionArguments(tool),
             arguments);
   }

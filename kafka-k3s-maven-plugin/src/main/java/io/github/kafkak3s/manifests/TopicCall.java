@@ -83,13 +83,13 @@ public record TopicCall(
             text,
             command.place(),
             extractNumber(PARTITIONS, text),
-            factor(text)));
+            parseReplicationFactor(text)));
       }
     }
     return List.copyOf(calls);
   }
 
-  private static Optional<Long> factor(String text) {
+  private static Optional<Long> parseReplicationFactor(String text) {
     Matcher assigned = ASSIGNMENT.matcher(text);
     return assigned.find()
         ? Optional.of((long) assigned.group(1).split(":").length)

@@ -18,8 +18,8 @@ abstract class AbstractClusterMojo extends AbstractGoalMojo {
 
   /**
    * The name of the environment to use, as defined in kafka.yaml. By default, all environments are
-   * used. If kafka.yaml defines several environments, the {@code start}, {@code run} and {@code
-   * forward} goals require this parameter.
+   * used. If kafka.yaml defines several environments, the {@code start}, {@code run} and
+   * {@code forward} goals require this parameter.
    */
   @Parameter(property = "kafka-k3s.environment")
   String environment;

@@ -193,12 +193,13 @@ abstract class AbstractGoalMojo extends AbstractMojo {
   }
 
   /** Creates an instance of this goal with a module's parameters. The caller must release it. */
-  private AbstractGoalMojo configure(ModuleCall call, MojoExecution its)
+  private AbstractGoalMojo configure(ModuleCall call, MojoExecution moduleExecution)
       throws MojoExecutionException {
     MavenSession within = session.clone();
     within.setCurrentProject(call.project());
     try {
-      AbstractGoalMojo goal = (AbstractGoalMojo) plugins.getConfiguredMojo(Mojo.class, within, its);
+      AbstractGoalMojo goal =
+          (AbstractGoalMojo) plugins.getConfiguredMojo(Mojo.class, within, moduleExecution);
       goal.isDelegate = true;
       return goal;
     } catch (PluginConfigurationException | PluginContainerException e) {

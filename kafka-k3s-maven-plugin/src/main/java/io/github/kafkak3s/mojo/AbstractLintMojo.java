@@ -24,18 +24,18 @@ abstract class AbstractLintMojo extends AbstractClusterMojo {
   File outputDirectory;
 
   /**
-   * The number of K3s server and agent nodes in the target Kubernetes cluster, for example {@code
-   * servers=1,agents=2}. This parameter overrides {@code spec.target.nodes} in kafka.yaml. If
-   * neither is set, the lint rules that need this information are skipped.
+   * The number of K3s server and agent nodes in the target Kubernetes cluster, for example
+   * {@code servers=1,agents=2}. This parameter overrides {@code spec.target.nodes} in kafka.yaml.
+   * If neither is set, the lint rules that need this information are skipped.
    */
   @Parameter(property = "kafka-k3s.nodes")
   String nodes;
 
   /**
    * The lowest severity at which a lint finding fails the build. Valid values are {@code error}
-   * (the default), {@code warning}, {@code info} and {@code never}. This parameter overrides {@code
-   * spec.lint.failOn} in kafka.yaml. It also applies to the {@code rehearse} goal, which lints the
-   * manifests before it starts any brokers.
+   * (the default), {@code warning}, {@code info} and {@code never}. This parameter overrides
+   * {@code spec.lint.failOn} in kafka.yaml. It also applies to the {@code rehearse} goal, which
+   * lints the manifests before it starts any brokers.
    */
   @Parameter(property = "kafka-k3s.failOn")
   String failOn;

@@ -27,8 +27,8 @@ import org.eclipse.aether.RepositorySystem;
  * clients and tests can connect to it.
  */
 abstract class AbstractLocalMojo extends AbstractClusterMojo {
-  private static final String MANIFESTS = "kafka-k3s.manifests";
-  private static final Pattern PORTS =
+  private static final String MANIFESTS_PROPERTY = "kafka-k3s.manifests";
+  private static final Pattern HOST_AND_PORT =
       Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252}):)?(.*)");
 
   @Inject
@@ -76,13 +76,14 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
 
   /**
    * Fails if {@code kafka-k3s.manifests} is set, because these goals do not support it. If the goal
-   * is bound to a phase, only logs a warning, because the property may be intended for {@code
-   * lint}.
+   * is bound to a phase, only logs a warning, because the property may be intended for
+   * {@code lint}.
    */
   final void rejectManifestsProperty(BuildModule module) throws MojoFailureException {
-    if (module.session().getUserProperties().containsKey(MANIFESTS)) {
-      String text = MANIFESTS + ": not supported by " + module.execution().getGoal()
-          + ", which starts the cluster of kafka.yaml (kafka-k3s.file); use rehearse for manifests";
+    if (module.session().getUserProperties().containsKey(MANIFESTS_PROPERTY)) {
+      String text =
+          MANIFESTS_PROPERTY + ": not supported by " + module.execution().getGoal()
+              + ", which starts the cluster of kafka.yaml (kafka-k3s.file); use rehearse for manifests";
       if (module.isCommandLineInvocation()) {
         throw new MojoFailureException(text);
       }
@@ -146,10 +147,10 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     log.info("Starting " + cluster.name() + " on Kafka " + version + ": " + size
         + (size == 1 ? " pod" : " pods")
         + (isOneForAll ? " in place of " + all + " nodes, replication capped at 1" : ""));
-    local.leftOut().forEach(each -> log.info("Different from production: " + each));
-    for (LocalChange each : local.replacements()) {
-      log.debug(
-          "%s = %s in place of %s (%s)".formatted(each.what(), each.to(), each.from(), each.why()));
+    local.untestedParts().forEach(each -> log.info("Different from production: " + each));
+    for (LocalChange each : local.localChanges()) {
+      log.debug("%s = %s in place of %s (%s)"
+          .formatted(each.subject(), each.to(), each.from(), each.reason()));
     }
   }
 
@@ -158,7 +159,7 @@ abstract class AbstractLocalMojo extends AbstractClusterMojo {
     if (text == null) {
       return Optional.empty();
     }
-    Matcher parts = PORTS.matcher(text);
+    Matcher parts = HOST_AND_PORT.matcher(text);
     boolean isRight = parts.matches() && Parameters.isPort(parts.group(2));
     Parameters.check(isRight, "local.port", text, "is not like 9092 or 172.17.0.1:9092");
     String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);

@@ -14,17 +14,18 @@ import org.apache.maven.plugin.MojoFailureException;
  * Compares the manifests of a pull request with the deployed branch, using the transition rules of
  * {@code generate}. This catches reverts, merges and manual edits, which bypass {@code generate}.
  *
- * @param named the base commit set by the user; if empty, it is taken from the CI environment
+ * @param configuredBase the base commit set by the user; if empty, it is taken from the CI
+ *     environment
  */
-record BaseComparison(CompileStep step, Optional<String> named, BaseCommit server) {
+record BaseComparison(CompileStep step, Optional<String> configuredBase, BaseCommit ciBaseCommit) {
   /**
    * Fails if the change would break a running cluster. If the comparison is not possible, fails
    * when the user set the base commit explicitly, and otherwise logs a warning in CI.
    */
   void compare(Compilation compilation) throws MojoFailureException {
-    Optional<String> base = named.or(server::find);
+    Optional<String> base = configuredBase.or(ciBaseCommit::find);
     if (base.isEmpty()) {
-      if (server.isCiBuild()) {
+      if (ciBaseCommit.isCiBuild()) {
         String problem =
             "the CI environment does not identify it. Set -Dkafka-k3s.base=origin/main, or the branch that is deployed; in builds of that branch itself, HEAD~1";
         step.log().warn(comparisonSkippedMessage("the deployed commit", problem));
@@ -33,10 +34,10 @@ record BaseComparison(CompileStep step, Optional<String> named, BaseCommit serve
     }
     String revision = base.get();
     ChangedFiles difference =
-        ChangedFiles.of(step.outputDirectory(), revision, server.historyAdvice());
+        ChangedFiles.of(step.outputDirectory(), revision, ciBaseCommit.historyAdvice());
     if (!difference.problem().isEmpty()) {
       String message = comparisonSkippedMessage(revision, difference.problem());
-      if (named.isPresent()) {
+      if (configuredBase.isPresent()) {
         throw new MojoFailureException(message);
       }
       step.log().warn(message);

@@ -21,7 +21,7 @@ import org.apache.maven.project.MavenProject;
  */
 record BuildBrokers(Map<Object, Object> context, String cluster) {
   private static final String KEY = "kafka-k3s.local.brokers";
-  private static final String SUBJECT = "subject of ";
+  private static final String DESCRIPTION_KEY_PREFIX = "subject of ";
 
   private String key() {
     return KEY + "." + cluster;
@@ -30,16 +30,17 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
   /**
    * Returns whether the brokers are already running.
    *
-   * @param wanted a description of the requested cluster
+   * @param requestedCluster a description of the requested cluster
    * @throws MojoFailureException if the running brokers belong to a different cluster
    */
-  boolean areRunning(String wanted) throws MojoFailureException {
+  boolean areRunning(String requestedCluster) throws MojoFailureException {
     if (!context.containsKey(key())) {
       return false;
     }
-    if (!wanted.equals(context.get(SUBJECT + key()))) {
-      throw new MojoFailureException("The brokers of " + context.get(SUBJECT + key())
-          + " are already running, so those of " + wanted + " are not started: call kafka-k3s:stop"
+    if (!requestedCluster.equals(context.get(DESCRIPTION_KEY_PREFIX + key()))) {
+      throw new MojoFailureException("The brokers of " + context.get(DESCRIPTION_KEY_PREFIX + key())
+          + " are already running, so those of " + requestedCluster
+          + " are not started: call kafka-k3s:stop"
           + " first, or start the other cluster in an execution of its own.");
     }
     return true;
@@ -48,10 +49,10 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
   /**
    * Registers running brokers so that they can be stopped later.
    *
-   * @param subject a description of their cluster
+   * @param clusterDescription a description of their cluster
    */
-  void register(AutoCloseable brokers, String subject, BuildModule module) {
-    context.put(SUBJECT + key(), subject);
+  void register(AutoCloseable brokers, String clusterDescription, BuildModule module) {
+    context.put(DESCRIPTION_KEY_PREFIX + key(), clusterDescription);
     context.put(key(), brokers);
     // Synchronize on the request, because several modules of a parallel build may start brokers at
     // once.
@@ -80,7 +81,7 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
     return !keys.isEmpty();
   }
 
-  private ExecutionListener stoppingListener(ExecutionListener others, BuildModule module) {
+  private ExecutionListener stoppingListener(ExecutionListener delegate, BuildModule module) {
     MavenProject project = module.project();
     return (ExecutionListener) Proxy.newProxyInstance(
         ExecutionListener.class.getClassLoader(),
@@ -89,7 +90,7 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
           if (arguments != null
               && arguments.length == 1
               && arguments[0] instanceof ExecutionEvent event
-              && isEnd(event, project)
+              && isBuildEndOrModuleFailure(event, project)
               && stop(context)) {
             String why = event.getType() == ExecutionEvent.Type.SessionEnded
                 ? "the build ends without kafka-k3s:stop"
@@ -97,14 +98,14 @@ record BuildBrokers(Map<Object, Object> context, String cluster) {
             module.log().info("The brokers of " + project.getArtifactId() + " are stopped: " + why);
           }
           try {
-            return others == null ? null : method.invoke(others, arguments);
+            return delegate == null ? null : method.invoke(delegate, arguments);
           } catch (InvocationTargetException e) {
             throw e.getCause();
           }
         });
   }
 
-  private static boolean isEnd(ExecutionEvent event, MavenProject project) {
+  private static boolean isBuildEndOrModuleFailure(ExecutionEvent event, MavenProject project) {
     return event.getType() == ExecutionEvent.Type.SessionEnded
         || event.getType() == ExecutionEvent.Type.ProjectFailed
             && project.equals(event.getProject());

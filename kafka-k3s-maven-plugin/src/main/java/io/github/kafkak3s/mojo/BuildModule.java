@@ -23,13 +23,13 @@ import org.apache.maven.project.MavenProject;
  * module.
  */
 record BuildModule(Log log, MavenSession session, MavenProject project, MojoExecution execution) {
-  private static final String PROPERTIES = "kafka-k3s.";
+  private static final String PROPERTY_PREFIX = "kafka-k3s.";
   private static final Pattern GOAL = Pattern.compile("mvn kafka-k3s:([a-z-]+)");
   private static final Pattern PAGE = Pattern.compile("\\bdocs/([a-z0-9-]+)\\.md\\b");
 
   /** Returns another module of the same build. */
-  BuildModule forProject(MavenProject other) {
-    return new BuildModule(log, session, other, execution);
+  BuildModule forProject(MavenProject otherProject) {
+    return new BuildModule(log, session, otherProject, execution);
   }
 
   /** Returns whether the goal was invoked on the command line rather than bound to a phase. */
@@ -80,9 +80,9 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * @param name the name of the parameter that configures the directory
    * @param hasManifests whether the {@code manifests} parameter is set
    */
-  Path reportDirectory(File named, String name, boolean hasManifests) {
+  Path reportDirectory(File configuredDirectory, String name, boolean hasManifests) {
     String called = session.getUserProperties().getProperty("kafka-k3s." + name);
-    Path directory = named.toPath().toAbsolutePath().normalize();
+    Path directory = configuredDirectory.toPath().toAbsolutePath().normalize();
     // A path on the command line is relative to the execution root, not to each module.
     if (isCommandLineInvocation()
         && called != null
@@ -97,8 +97,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
    * Returns this module's own subdirectory if several modules may share the given directory, and
    * otherwise the directory itself.
    */
-  Path directoryIn(File named) {
-    return ReportDirectory.of(session.getAllProjects(), project, named);
+  Path directoryIn(File configuredDirectory) {
+    return ReportDirectory.of(session.getAllProjects(), project, configuredDirectory);
   }
 
   /**
@@ -115,8 +115,8 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   }
 
   /** Resolves {@code kafka-k3s.manifests}, and fails if the path does not exist. */
-  Path resolveManifestsPath(File named) throws MojoFailureException {
-    Path path = named.toPath().toAbsolutePath().normalize();
+  Path resolveManifestsPath(File configuredPath) throws MojoFailureException {
+    Path path = configuredPath.toPath().toAbsolutePath().normalize();
     if (!Files.exists(path)) {
       throw new MojoFailureException(
           "kafka-k3s.manifests: " + paths().displayPath(path) + " does not exist");
@@ -156,11 +156,11 @@ record BuildModule(Log log, MavenSession session, MavenProject project, MojoExec
   String rerunCommand(String goal, String option) {
     Map<String, String> options = new TreeMap<>();
     for (String name : session.getUserProperties().stringPropertyNames()) {
-      if (name.startsWith(PROPERTIES)) {
+      if (name.startsWith(PROPERTY_PREFIX)) {
         options.put(name, session.getUserProperties().getProperty(name));
       }
     }
-    options.put(PROPERTIES + option, "true");
+    options.put(PROPERTY_PREFIX + option, "true");
     // Include the execution ID, because Maven otherwise ignores the configuration of the execution
     // when the goal is called from the command line.
     boolean isOfPom = !isCommandLineInvocation() && execution.getGoal().equals(goal);

@@ -37,16 +37,20 @@ final class BundleLint {
   private final OptionCatalogues catalogues = new OptionCatalogues();
   private final Map<String, String> texts = new HashMap<>();
 
-  private record Linted(BundleFindings findings, LintSettings applyFailOnOverride) {}
+  private record BundleResult(BundleFindings findings, LintSettings settings) {}
 
   /**
    * Starts a lint run.
    *
-   * @param proves whether to also compute which failures each cluster survives
+   * @param computesFaultTolerance whether to also compute which failures each cluster survives
    */
-  BundleLint(LintOptions options, Collection<ListedRule> rules, Baseline baseline, boolean proves) {
+  BundleLint(
+      LintOptions options,
+      Collection<ListedRule> rules,
+      Baseline baseline,
+      boolean computesFaultTolerance) {
     this.options = options;
-    this.proves = proves;
+    this.proves = computesFaultTolerance;
     this.run =
         new LintRun(rules, LocalDate.now(ZoneOffset.UTC), baseline, options.updateBaseline());
   }
@@ -78,7 +82,7 @@ final class BundleLint {
         source -> {
           Findings faults = new Findings();
           ManifestSet set = neighbours.withRelatedObjects(source.read(faults));
-          return lintBundle(set, LintContext.NONE, faults, Origin.ITSELF, settings);
+          return lintBundle(set, LintContext.NONE, faults, Origin.HAND_WRITTEN, settings);
         },
         this::add);
     return settings;
@@ -119,27 +123,32 @@ final class BundleLint {
               applyFailOnOverride(LintContexts.settings(file.spec())));
         },
         linted -> {
-          texts.putAll(linted.findings().subject().bundle().set().texts());
+          texts.putAll(linted.findings().input().bundle().set().texts());
           add(linted);
         });
     return last;
   }
 
-  private Linted lintBundle(
-      ManifestSet set, LintContext said, Findings faults, Origin origin, LintSettings settings) {
-    LintContext context = options.hosts().map(said::withNodes).orElse(said);
+  private BundleResult lintBundle(
+      ManifestSet set,
+      LintContext lintContext,
+      Findings readErrors,
+      Origin origin,
+      LintSettings settings) {
+    LintContext context = options.hosts().map(lintContext::withNodes).orElse(lintContext);
     ManifestModel bundle = ManifestModel.of(set, context, catalogues);
-    return new Linted(run.check(new LintInput(bundle, faults.sorted()), origin), settings);
+    return new BundleResult(
+        run.check(new LintInput(bundle, readErrors.sorted()), origin), settings);
   }
 
-  private void add(Linted linted) {
-    run.add(linted.findings(), linted.applyFailOnOverride());
+  private void add(BundleResult result) {
+    run.add(result.findings(), result.settings());
     if (proves) {
-      run.addProofs(linted.findings());
+      run.addProofs(result.findings());
     }
   }
 
-  private LintSettings applyFailOnOverride(LintSettings said) {
-    return options.failOn().map(said::failingOn).orElse(said);
+  private LintSettings applyFailOnOverride(LintSettings configuredSettings) {
+    return options.failOn().map(configuredSettings::failingOn).orElse(configuredSettings);
   }
 }

@@ -38,9 +38,9 @@ public final class CheckMojo extends AbstractClusterMojo {
    * The maximum number of diff lines to print, which is about one screen. To see the full diff,
    * users can run {@code generate} and then {@code git diff}.
    */
-  private static final int DIFF_LINES = 50;
+  private static final int MAX_DIFF_LINES = 50;
 
-  private static final int LISTED_FILES = 20;
+  private static final int MAX_LISTED_FILES = 20;
 
   /**
    * The file states that the {@code generate} goal can repair. The other states need manual
@@ -91,13 +91,13 @@ public final class CheckMojo extends AbstractClusterMojo {
       return;
     }
     List<Item> drift = comparison.driftedFiles();
-    for (Item item : drift.subList(0, Math.min(LISTED_FILES, drift.size()))) {
+    for (Item item : drift.subList(0, Math.min(MAX_LISTED_FILES, drift.size()))) {
       getLog().error(step.paths().displayPath(item.path()) + " " + item.state().description());
     }
-    if (drift.size() > LISTED_FILES) {
-      getLog().error("… and " + (drift.size() - LISTED_FILES) + " more");
+    if (drift.size() > MAX_LISTED_FILES) {
+      getLog().error("… and " + (drift.size() - MAX_LISTED_FILES) + " more");
     }
-    step.store().diff(comparison, DIFF_LINES).forEach(getLog()::error);
+    step.store().diff(comparison, MAX_DIFF_LINES).forEach(getLog()::error);
     List<String> fields = EditedManifests.findEditedFields(
         step.outputName(), step.paths().prefix(), compilation, drift);
     throw new MojoFailureException(
@@ -110,7 +110,7 @@ public final class CheckMojo extends AbstractClusterMojo {
    */
   private static String editedFieldsHint(List<String> fields) {
     return "\nIt overwrites the manifests. If they were edited, make the change in kafka.yaml instead:\n  "
-        + fields.stream().limit(LISTED_FILES).collect(Collectors.joining("\n  "));
+        + fields.stream().limit(MAX_LISTED_FILES).collect(Collectors.joining("\n  "));
   }
 
   /**
@@ -128,7 +128,7 @@ public final class CheckMojo extends AbstractClusterMojo {
         .formatted(step.displayOutput(), step.displayFile(), String.join(", ", words)));
     drift.stream()
         .filter(item -> !REPAIRABLE.contains(item.state()))
-        .limit(LISTED_FILES)
+        .limit(MAX_LISTED_FILES)
         .forEach(
             item -> summary.append("\nRemove or move " + step.paths().displayPath(item.path())));
     if (drift.stream().anyMatch(item -> REPAIRABLE.contains(item.state()))) {

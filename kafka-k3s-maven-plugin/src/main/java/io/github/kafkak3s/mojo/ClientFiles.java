@@ -12,10 +12,10 @@ import java.nio.file.StandardCopyOption;
 /** Writes the files that tests use to find and connect to the local brokers. */
 final class ClientFiles {
   /** The file with the client settings for the first listener. */
-  static final String CLIENT = "client.properties";
+  static final String CLIENT_PROPERTIES_FILE = "client.properties";
 
   /** The file with the Kafka node ID and process ID of each pod. */
-  static final String PODS = "pods.properties";
+  static final String PODS_PROPERTIES_FILE = "pods.properties";
 
   private final LocalCluster cluster;
   private final Path directory;
@@ -29,7 +29,7 @@ final class ClientFiles {
   /** Writes the client settings and the pod list. */
   void write() throws LocalException {
     try {
-      Path client = directory.resolve(CLIENT);
+      Path client = directory.resolve(CLIENT_PROPERTIES_FILE);
       for (String listener : cluster.bootstrapServers().keySet()) {
         Path options = cluster.clientProperties(listener);
         if (!Files.exists(client)) {
@@ -52,11 +52,11 @@ final class ClientFiles {
     }
     if (!text.toString().equals(pods)) {
       pods = text.toString();
-      Path whole = directory.resolve(PODS + ".new");
+      Path whole = directory.resolve(PODS_PROPERTIES_FILE + ".new");
       Files.writeString(whole, pods, StandardCharsets.ISO_8859_1);
       Files.move(
           whole,
-          directory.resolve(PODS),
+          directory.resolve(PODS_PROPERTIES_FILE),
           StandardCopyOption.REPLACE_EXISTING,
           StandardCopyOption.ATOMIC_MOVE);
     }
@@ -68,7 +68,7 @@ final class ClientFiles {
    */
   void removePods() {
     try {
-      Files.deleteIfExists(directory.resolve(PODS));
+      Files.deleteIfExists(directory.resolve(PODS_PROPERTIES_FILE));
     } catch (IOException e) {
       // A failed deletion is harmless, because the next run overwrites the file.
     }

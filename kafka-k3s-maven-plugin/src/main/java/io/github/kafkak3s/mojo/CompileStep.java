@@ -175,11 +175,15 @@ record CompileStep(
   /**
    * Reports changes that would break a running cluster, and new clusters that could not bootstrap.
    *
-   * @param running the manifests that are currently deployed
+   * @param deployedBundles the manifests that are currently deployed
    */
   BundleChanges compare(
-      CommittedBundles running, Compilation compilation, Set<String> accepted, Findings findings) {
-    BundleChanges changes = Transitions.compare(running, compilation.bundles(), accepted, findings);
+      CommittedBundles deployedBundles,
+      Compilation compilation,
+      Set<String> accepted,
+      Findings findings) {
+    BundleChanges changes =
+        Transitions.compare(deployedBundles, compilation.bundles(), accepted, findings);
     for (String directory : changes.added()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
       Located<Boolean> bootstrap = spec.get(KafkaSpec.BOOTSTRAP);
@@ -253,8 +257,8 @@ record CompileStep(
     return compile(committed, findings);
   }
 
-  private Optional<Compilation> compile(CommittedBundles running, Findings findings) {
-    return KafkaCompiler.compile(paths().base(), file, Optional.of(running), findings)
+  private Optional<Compilation> compile(CommittedBundles deployedBundles, Findings findings) {
+    return KafkaCompiler.compile(paths().base(), file, Optional.of(deployedBundles), findings)
         .flatMap(all -> selectEnvironment(all, findings));
   }
 
@@ -275,21 +279,21 @@ record CompileStep(
         .anyMatch(item -> item.state() == FileState.GONE);
   }
 
-  private Optional<Compilation> selectEnvironment(Compilation all, Findings findings) {
+  private Optional<Compilation> selectEnvironment(Compilation fullCompilation, Findings findings) {
     if (environment == null) {
-      return Optional.of(all);
+      return Optional.of(fullCompilation);
     }
-    if (!all.environments().contains(environment)) {
-      String declared = all.environments().isEmpty()
+    if (!fullCompilation.environments().contains(environment)) {
+      String declared = fullCompilation.environments().isEmpty()
           ? "the file declares no environments"
-          : "the environments are " + String.join(", ", all.environments());
+          : "the environments are " + String.join(", ", fullCompilation.environments());
       findings.add(
           InputRules.UNKNOWN_ENVIRONMENT,
           Place.ofFile(fileName()),
           "there is no environment \"" + environment + "\"; " + declared,
-          NearestName.didYouMeanHint(environment, all.environments()));
+          NearestName.didYouMeanHint(environment, fullCompilation.environments()));
       return Optional.empty();
     }
-    return Optional.of(all.withOnlyEnvironment(environment));
+    return Optional.of(fullCompilation.withOnlyEnvironment(environment));
   }
 }

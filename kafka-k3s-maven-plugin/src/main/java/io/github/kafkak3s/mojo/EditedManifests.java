@@ -57,7 +57,8 @@ final class EditedManifests {
   }
 
   /** Passes the kafka.yaml location of each edited value in a generated file to the consumer. */
-  private static void reportEditLocations(Item item, SourceMap origins, Consumer<Place> found) {
+  private static void reportEditLocations(
+      Item item, SourceMap origins, Consumer<Place> locationConsumer) {
     Findings faults = new Findings();
     Optional<YamlNode> committed = YamlSource.read(
             item.path(), item.name(), YamlLimits.MANIFESTS, faults)
@@ -70,8 +71,8 @@ final class EditedManifests {
       compare(
           compiled.get(),
           committed.get(),
-          (pointer, text) ->
-              found.accept(origins.of("", "", new SourceMap.Value(kind, name, pointer, text))));
+          (pointer, text) -> locationConsumer.accept(
+              origins.of("", "", new SourceMap.Value(kind, name, pointer, text))));
     }
   }
 
@@ -86,19 +87,21 @@ final class EditedManifests {
    * consumer. Multi-line values are compared line by line. One of the two nodes may be null if the
    * value exists in only one tree.
    */
-  private static void compare(YamlNode one, YamlNode other, BiConsumer<String, String> found) {
+  private static void compare(
+      YamlNode one, YamlNode other, BiConsumer<String, String> differenceConsumer) {
     if (one == null || other == null) {
       YamlNode only = one == null ? other : one;
-      found.accept(only.place().pointer(), only instanceof YamlScalar scalar ? scalar.text() : "");
+      differenceConsumer.accept(
+          only.place().pointer(), only instanceof YamlScalar scalar ? scalar.text() : "");
     } else if (one instanceof YamlMap map && other instanceof YamlMap otherMap) {
       Set<String> names = new LinkedHashSet<>(map.byName().keySet());
       names.addAll(otherMap.byName().keySet());
       for (String name : names) {
-        compare(one.at(name), other.at(name), found);
+        compare(one.at(name), other.at(name), differenceConsumer);
       }
     } else if (one instanceof YamlList list && other instanceof YamlList otherList) {
       for (int i = 0; i < Math.max(list.items().size(), otherList.items().size()); i++) {
-        compare(itemOrNull(list, i), itemOrNull(otherList, i), found);
+        compare(itemOrNull(list, i), itemOrNull(otherList, i), differenceConsumer);
       }
     } else if (one instanceof YamlScalar scalar && other instanceof YamlScalar otherScalar) {
       List<String> lines = scalar.text().lines().toList();
@@ -106,9 +109,9 @@ final class EditedManifests {
       Stream.concat(
               others.stream().filter(line -> !lines.contains(line)),
               lines.stream().filter(line -> !others.contains(line)))
-          .forEach(line -> found.accept(one.place().pointer(), line));
+          .forEach(line -> differenceConsumer.accept(one.place().pointer(), line));
     } else {
-      found.accept(one.place().pointer(), "");
+      differenceConsumer.accept(one.place().pointer(), "");
     }
   }
 

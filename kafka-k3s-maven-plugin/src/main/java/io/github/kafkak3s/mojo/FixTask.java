@@ -76,7 +76,7 @@ record FixTask(CompileStep step, LintOptions options) {
 
   private void fix(Path file, byte[] bytes, String text) throws IOException {
     Log log = step.log();
-    Fixes.Fixed fixed = new Fixes(
+    Fixes.FixResult fixed = new Fixes(
             step.fileName(), createLinter(step.paths(), options, step.file(), step.outputName()))
         .fix(text);
     if (fixed.findings().isEmpty()) {

@@ -28,19 +28,19 @@ import org.apache.maven.plugins.annotations.Parameter;
 @Mojo(name = "generate", requiresProject = false, threadSafe = true)
 public final class GenerateMojo extends AbstractClusterMojo {
   /**
-   * The directory to write the manifests to, relative to the project directory. Defaults to {@code
-   * deploy}. Each cluster or environment gets its own subdirectory. The goal overwrites or deletes
-   * a manifest only if it starts with the header comment that marks it as generated.
+   * The directory to write the manifests to, relative to the project directory. Defaults to
+   * {@code deploy}. Each cluster or environment gets its own subdirectory. The goal overwrites or
+   * deletes a manifest only if it starts with the header comment that marks it as generated.
    */
   @Parameter(property = "kafka-k3s.outputDirectory")
   private File outputDirectory;
 
   /**
-   * The breaking changes to allow, as a comma-separated list of rule IDs, for example {@code
-   * KK9502}. By default, the goal refuses to write a change that would break the running cluster.
-   * Set this parameter on the command line for one specific change, rather than in the POM. The
-   * accepted changes are recorded in the manifests, so that reviewers can see them and the {@code
-   * check} goal accepts them too.
+   * The breaking changes to allow, as a comma-separated list of rule IDs, for example
+   * {@code KK9502}. By default, the goal refuses to write a change that would break the running
+   * cluster. Set this parameter on the command line for one specific change, rather than in the
+   * POM. The accepted changes are recorded in the manifests, so that reviewers can see them and the
+   * {@code check} goal accepts them too.
    */
   @Parameter(property = "kafka-k3s.accept")
   private Set<String> accept;
@@ -91,11 +91,12 @@ public final class GenerateMojo extends AbstractClusterMojo {
     }
   }
 
-  private void write(CompileStep step, Compilation compiled, Set<String> accepted)
+  private void write(CompileStep step, Compilation initialCompilation, Set<String> accepted)
       throws MojoFailureException {
     Findings transitions = new Findings();
-    BundleChanges changes = step.compare(step.committed(), compiled, accepted, transitions);
-    GenerateOutput output = new GenerateOutput(step, compiled, changes);
+    BundleChanges changes =
+        step.compare(step.committed(), initialCompilation, accepted, transitions);
+    GenerateOutput output = new GenerateOutput(step, initialCompilation, changes);
     try {
       step.failOnErrors(transitions);
     } catch (MojoFailureException e) {
@@ -107,7 +108,7 @@ public final class GenerateMojo extends AbstractClusterMojo {
     if (changes.accepted().isEmpty()) {
       output.unusedAcceptWarning(accepted).ifPresent(getLog()::warn);
     }
-    Compilation compilation = step.recompileAccepting(changes.accepted(), compiled);
+    Compilation compilation = step.recompileAccepting(changes.accepted(), initialCompilation);
     if (!skipLint) {
       lint(step, compilation);
     }

@@ -30,7 +30,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * The IDs of the rules that report the removal of Kafka nodes. The cluster's admission policy
    * rejects such a removal unless the user has accepted it.
    */
-  private static final List<String> REMOVALS = List.of("KK9504", "KK9505");
+  private static final List<String> NODE_REMOVAL_RULES = List.of("KK9504", "KK9505");
 
   /**
    * The hint logged for a new cluster without an admission policy. It is not logged if kafka.yaml
@@ -48,15 +48,15 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
       "kafka-k3s.accept=%1$s accepts nothing: %2$s has no such change since the last commit. If the API server rejected one that is committed, run: git restore --source=%3$s^ %2$s && %4$s -Dkafka-k3s.accept=%1$s";
 
   /** Prints a summary of the written files, related notices, and the manual steps. */
-  void printWritten(Comparison comparison, WriteResult done) {
+  void printWritten(Comparison comparison, WriteResult writeResult) {
     Log log = step.log();
     log.info("Generated %s from %s: %s written, %s unchanged, %s removed"
         .formatted(
             step.displayOutput(),
             step.displayFile(),
-            done.written().size(),
-            done.unchanged(),
-            done.removed().size()));
+            writeResult.written().size(),
+            writeResult.unchanged(),
+            writeResult.removed().size()));
     boolean hasNew = false;
     for (Comparison.Item item : comparison.driftedFiles()) {
       hasNew |= item.state() == FileState.MISSING;
@@ -68,7 +68,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     compilation.notes().forEach(log::info);
     for (String directory : changes.added()) {
       KafkaSpec spec = compilation.files().get(directory).spec();
-      if (!spec.get(KafkaSpec.ADMISSION_POLICY).written()) {
+      if (!spec.get(KafkaSpec.ADMISSION_POLICY).isExplicit()) {
         log.info(
             NO_ADMISSION_POLICY_HINT.formatted(displayDirectory(directory), step.displayFile()));
       }
@@ -81,7 +81,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     compilation.overlaps().forEach((directories, line) -> {
       // Warn about overlapping bundles only when one of them was just written, because they may be
       // deployed to separate Kubernetes clusters.
-      if (directories.stream().anyMatch(directory -> isWritten(directory, done))) {
+      if (directories.stream().anyMatch(directory -> isWritten(directory, writeResult))) {
         log.warn(line);
       }
     });
@@ -101,8 +101,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
     return step.displayOutput() + "/" + directory;
   }
 
-  private boolean isWritten(String directory, WriteResult done) {
-    return done.written().stream()
+  private boolean isWritten(String directory, WriteResult writeResult) {
+    return writeResult.written().stream()
         .anyMatch(name -> name.startsWith(step.outputName() + "/" + directory + "/"));
   }
 
@@ -133,7 +133,8 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
    * empty if the bundle has no admission policy.
    */
   Optional<String> unusedAcceptWarning(Set<String> accepted) {
-    String rules = REMOVALS.stream().filter(accepted::contains).collect(Collectors.joining(","));
+    String rules =
+        NODE_REMOVAL_RULES.stream().filter(accepted::contains).collect(Collectors.joining(","));
     String output = RepairCommand.quoteIfNeeded(step.displayOutput());
     return rules.isEmpty()
         ? Optional.empty()
@@ -155,7 +156,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
           .toList();
       steps.stream()
           .filter(each -> isWritten && each.rule().severity() == Severity.INFO)
-          .forEach(each -> log.info(displayDirectory(directory) + ": " + each.what()));
+          .forEach(each -> log.info(displayDirectory(directory) + ": " + each.instruction()));
       if (!left.isEmpty()) {
         log.warn(manualStepsHeading(displayDirectory(directory), isWritten));
       }
@@ -166,7 +167,7 @@ record GenerateOutput(CompileStep step, Compilation compilation, BundleChanges c
             log.warn("  " + command);
           });
         }
-        log.warn("- " + each.what());
+        log.warn("- " + each.instruction());
         String command = each.command();
         log.warn("  "
             + (command.isEmpty() ? step.module().explainRuleCommand(each.rule().id()) : command));

@@ -22,10 +22,10 @@ import org.apache.maven.project.MavenProject;
 record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   static final String NAME = "gitops.md";
 
-  private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
+  private static final Pattern YAML_BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```\n");
 
   /** The placeholder URL for a repository that has no remote yet. */
-  private static final String EXAMPLE = "https://git.example/shop/platform.git";
+  private static final String PLACEHOLDER_URL = "https://git.example/shop/platform.git";
 
   private static final String DIRECTORY = "deploy/kafka";
 
@@ -40,36 +40,36 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
   record Cluster(String name, String namespace, String path, String decryption) {}
 
   /** Returns the page filled in for the clusters of the current build. */
-  static String fillForCurrentBuild(String page, BuildModule called) {
-    GitCheckout checkout = GitCheckout.of(called.paths().base(), EXAMPLE);
-    return new GitOpsPage(checkout, clusters(called, checkout)).fill(page);
+  static String fillForCurrentBuild(String page, BuildModule invokingModule) {
+    GitCheckout checkout = GitCheckout.of(invokingModule.paths().base(), PLACEHOLDER_URL);
+    return new GitOpsPage(checkout, clusters(invokingModule, checkout)).fill(page);
   }
 
-  private static List<Cluster> clusters(BuildModule called, GitCheckout checkout) {
+  private static List<Cluster> clusters(BuildModule invokingModule, GitCheckout checkout) {
     List<Cluster> clusters = new ArrayList<>();
-    for (MavenProject project : called.session().getProjects()) {
-      BuildModule module = called.forProject(project);
-      for (String execution : module.pom().executionsByCluster()) {
+    for (MavenProject project : invokingModule.session().getProjects()) {
+      BuildModule module = invokingModule.forProject(project);
+      for (String execution : module.pom().executionIdsPerCluster()) {
         Path file = module.pom().kafkaYamlPath(execution);
         String output = checkout.prefix()
-            + called.paths().relativeToProject(module.pom().outputDirectoryOf(execution));
+            + invokingModule.paths().relativeToProject(module.pom().outputDirectoryOf(execution));
         if (KafkaYaml.exists(file)) {
           KafkaCompiler.compile(module.paths().base(), file, new Findings())
-              .ifPresent(compiled -> add(compiled, output, clusters));
+              .ifPresent(compiled -> addClusters(compiled, output, clusters));
         }
       }
     }
     return clusters;
   }
 
-  private static void add(Compilation compiled, String output, List<Cluster> clusters) {
-    for (Bundle bundle : compiled.bundles()) {
-      KafkaFile file = compiled.files().get(bundle.directory());
+  private static void addClusters(Compilation compilation, String output, List<Cluster> clusters) {
+    for (Bundle bundle : compilation.bundles()) {
+      KafkaFile file = compilation.files().get(bundle.directory());
       clusters.add(new Cluster(
           name(file),
           file.metadata().effectiveNamespace(),
           Path.of(output, bundle.directory()).normalize().toString().replace('\\', '/'),
-          decryption(bundle.files().values())));
+          fluxDecryptionLine(bundle.files().values())));
     }
   }
 
@@ -77,7 +77,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
    * Returns the {@code decryption} line that a Flux Kustomization needs for SOPS-encrypted
    * manifests, or an empty string if none are encrypted.
    */
-  static String decryption(Collection<String> manifests) {
+  static String fluxDecryptionLine(Collection<String> manifests) {
     List<String> encrypted = manifests.stream()
         .filter(text -> text.contains("\nsops:\n"))
         .map(text -> text.substring(text.indexOf("\nsops:\n")))
@@ -103,7 +103,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
 
   /** Returns the page with its example objects repeated for each cluster. */
   String fill(String page) {
-    return BLOCK
+    return YAML_BLOCK
         .matcher(page)
         .replaceAll(block ->
             Matcher.quoteReplacement("```yaml\n" + repeatPerCluster(block.group(1)) + "```\n"));
@@ -111,7 +111,7 @@ record GitOpsPage(GitCheckout checkout, List<Cluster> clusters) {
 
   private String repeatPerCluster(String block) {
     String text = block
-        .replace(EXAMPLE, quoteYamlIfNeeded(checkout.url()))
+        .replace(PLACEHOLDER_URL, quoteYamlIfNeeded(checkout.url()))
         .replace("targetRevision: main", "targetRevision: " + quoteYamlIfNeeded(checkout.branch()))
         .replace("branch: main", "branch: " + quoteYamlIfNeeded(checkout.branch()))
         .replace("name: platform", "name: " + objectName(checkout.name()));

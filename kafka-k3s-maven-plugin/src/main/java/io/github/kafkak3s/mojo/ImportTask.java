@@ -83,28 +83,28 @@ final class ImportTask {
    *
    * @param name {@code name} or {@code namespace/name}, or null if there is only one cluster
    */
-  private ForeignCluster chooseCluster(ReadResult found, Path manifests, String name)
+  private ForeignCluster chooseCluster(ReadResult readResult, Path manifests, String name)
       throws MojoFailureException {
-    List<ForeignCluster> named = found.clusters().stream()
+    List<ForeignCluster> named = readResult.clusters().stream()
         .filter(cluster ->
             name == null || name.equals(cluster.name()) || name.equals(cluster.qualifiedName()))
         .toList();
     if (named.size() == 1) {
       return named.get(0);
     }
-    if (found.clusters().isEmpty() && !found.errors().isEmpty()) {
-      throw new MojoFailureException(found.errors().stream()
+    if (readResult.clusters().isEmpty() && !readResult.errors().isEmpty()) {
+      throw new MojoFailureException(readResult.errors().stream()
           .map(Finding::toString)
           .collect(Collectors.joining(
               "\n", "kafka-k3s.manifests: no Kafka was found, and this could not be read:\n", "")));
     }
-    if (found.clusters().isEmpty()) {
+    if (readResult.clusters().isEmpty()) {
       throw new MojoFailureException("kafka-k3s.manifests: " + paths.displayPath(manifests)
           + " has neither a pod that runs Kafka nor a Kafka resource of Strimzi with its node pools."
           + " Convert charts (helm template) and compose files (kompose convert) first, and set"
           + " replicas: 0 back to its original value");
     }
-    List<ForeignCluster> choice = named.isEmpty() ? found.clusters() : named;
+    List<ForeignCluster> choice = named.isEmpty() ? readResult.clusters() : named;
     boolean isByName =
         choice.stream().map(ForeignCluster::qualifiedName).distinct().count() == choice.size();
     String all = choice.stream()

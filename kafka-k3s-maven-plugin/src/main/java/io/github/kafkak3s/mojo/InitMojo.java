@@ -117,11 +117,11 @@ public final class InitMojo extends AbstractGoalMojo {
   }
 
   /** Returns the next command to run and the plugin configuration to add to the POM. */
-  private String nextSteps(String written) {
+  private String nextSteps(String writtenFile) {
     MavenProject project = module().project();
     MojoExecution execution = module().execution();
     Map<String, String> options =
-        written.equals(KafkaYaml.NAME) ? Map.of() : Map.of("kafka-k3s.file", written);
+        writtenFile.equals(KafkaYaml.NAME) ? Map.of() : Map.of("kafka-k3s.file", writtenFile);
     String next = "Next: run " + module().mavenCommand("generate", options);
     if (project.getPlugin(execution.getPlugin().getKey()) != null) {
       return next;

@@ -39,29 +39,29 @@ import org.eclipse.aether.resolution.DependencyResult;
  *
  * @param repositories the project's repositories, or the repositories from settings.xml if there is
  *     no project
- * @param fetch the {@code go-offline} command that downloads the release in advance
+ * @param goOfflineCommand the {@code go-offline} command that downloads the release in advance
  */
 record KafkaJarsResolver(
     RepositorySystem system,
     RepositorySystemSession session,
     List<RemoteRepository> repositories,
-    String fetch) {
+    String goOfflineCommand) {
   private static final String SCOPE = "runtime";
 
   /**
    * The directory for the JVM's class data sharing archives. The directory is inside the local
    * Maven repository, because an archive is only valid for the jars of that repository.
    */
-  private static final String ARCHIVES = ".cache/kafka-k3s";
+  private static final String CDS_ARCHIVE_DIRECTORY = ".cache/kafka-k3s";
 
   /**
    * The Log4j version in the Kafka 4.0 distribution. It is fixed here because the POM of Kafka 4.0,
    * unlike the POMs of later releases, does not declare Log4j.
    */
-  private static final String LOG4J_OF_4_0 = "2.24.3";
+  private static final String KAFKA_4_0_LOG4J_VERSION = "2.24.3";
 
   /** The SLF4J version in the Kafka 3.9 distribution. */
-  private static final String SLF4J_OF_3_9 = "1.7.36";
+  private static final String KAFKA_3_9_SLF4J_VERSION = "1.7.36";
 
   private static final Pattern CREDENTIALS = Pattern.compile("(?<=://)[^/@\\s]*@");
 
@@ -140,7 +140,10 @@ record KafkaJarsResolver(
           .toList();
       Path repository = session.getLocalRepository().getBasedir().toPath();
       return new KafkaJars(
-          release, jars, pluginClassesLocation(), Optional.of(repository.resolve(ARCHIVES)));
+          release,
+          jars,
+          pluginClassesLocation(),
+          Optional.of(repository.resolve(CDS_ARCHIVE_DIRECTORY)));
     } catch (DependencyCollectionException | DependencyResolutionException e) {
       MojoExecutionException failure =
           new MojoExecutionException(resolutionFailureMessage(release, kafka, e));
@@ -154,12 +157,12 @@ record KafkaJarsResolver(
   private List<Artifact> loggingArtifacts(KafkaRelease release, Artifact kafka)
       throws DependencyCollectionException {
     if (!release.has(Threshold.LOG4J2)) {
-      return List.of(new DefaultArtifact("org.slf4j:slf4j-reload4j:" + SLF4J_OF_3_9));
+      return List.of(new DefaultArtifact("org.slf4j:slf4j-reload4j:" + KAFKA_3_9_SLF4J_VERSION));
     }
     DependencyNode tree =
         system.collectDependencies(session, buildCollectRequest(List.of(kafka))).getRoot();
     String log4j = "org.apache.logging.log4j:";
-    String version = findDependencyVersion(tree, "log4j-core").orElse(LOG4J_OF_4_0);
+    String version = findDependencyVersion(tree, "log4j-core").orElse(KAFKA_4_0_LOG4J_VERSION);
     return List.of(
         new DefaultArtifact(log4j + "log4j-slf4j-impl:" + version),
         new DefaultArtifact(log4j + "log4j-core:" + version));
@@ -199,7 +202,7 @@ record KafkaJarsResolver(
         .map(repository -> repository.getId() + " (" + repository.getUrl() + ")")
         .collect(Collectors.joining(", "));
     String offline = session.isOffline()
-        ? "\nMaven is offline: download it first with " + fetch
+        ? "\nMaven is offline: download it first with " + goOfflineCommand
         : "\nIf another repository or a mirror has it, add that to settings.xml";
     String text = "Kafka " + release.version() + " cannot be started without " + kafka + missing
         + ": " + rootCauseMessage(failure) + "\nSearched the local repository"

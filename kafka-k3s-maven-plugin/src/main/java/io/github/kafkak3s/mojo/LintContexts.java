@@ -88,17 +88,19 @@ final class LintContexts {
     List<Guarantee> guarantees = new ArrayList<>();
     if (spec.find(KafkaSpec.GUARANTEES).isPresent()) {
       GuaranteesSpec said = spec.value(KafkaSpec.GUARANTEES);
-      add(Promise.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
-      add(Promise.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
-      add(Promise.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
-      add(Promise.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
+      addGuarantee(Promise.WRITES, said.optionalValue(GuaranteesSpec.WRITES), guarantees);
+      addGuarantee(Promise.READS, said.optionalValue(GuaranteesSpec.READS), guarantees);
+      addGuarantee(Promise.DURABILITY, said.optionalValue(GuaranteesSpec.DURABILITY), guarantees);
+      addGuarantee(Promise.CONTROL, said.optionalValue(GuaranteesSpec.CONTROL), guarantees);
     }
     return guarantees;
   }
 
-  private static void add(Promise promise, Optional<Failures> said, List<Guarantee> guarantees) {
+  private static void addGuarantee(
+      Promise promise, Optional<Failures> toleratedFailures, List<Guarantee> guarantees) {
     for (Domain domain : List.of(Domain.NODE, Domain.ZONE)) {
-      said.flatMap(each -> each.find(domain == Domain.NODE ? Failures.NODES : Failures.ZONES))
+      toleratedFailures
+          .flatMap(each -> each.find(domain == Domain.NODE ? Failures.NODES : Failures.ZONES))
           .ifPresent(count ->
               guarantees.add(new Guarantee(promise, domain, count.value(), count.place())));
     }
@@ -132,11 +134,11 @@ final class LintContexts {
         rules, toSeverity(lint.value(LintSpec.FAIL_ON)), ignoredInfos(spec), true);
   }
 
-  private static LintSettings.Decision toRuleDecision(Located<LintSpec.Decision> said) {
+  private static LintSettings.Decision toRuleDecision(Located<LintSpec.RuleOverride> ruleOverride) {
     return new LintSettings.Decision(
-        toSeverity(said.value().value(LintSpec.Decision.SEVERITY)),
-        said.value().value(LintSpec.Decision.REASON),
-        said.place());
+        toSeverity(ruleOverride.value().value(LintSpec.RuleOverride.SEVERITY)),
+        ruleOverride.value().value(LintSpec.RuleOverride.REASON),
+        ruleOverride.place());
   }
 
   private static Set<String> ignoredInfos(KafkaSpec spec) {
@@ -180,7 +182,7 @@ final class LintContexts {
       SourceMap.Value written =
           new SourceMap.Value(object.kind(), object.name(), value.pointer(), value.text());
       return Optional.of(
-          new Origin.Source(origins.of(value.field(), value.about(), written), true));
+          new Origin.Source(origins.of(value.field(), value.valueName(), written), true));
     };
   }
 
@@ -188,9 +190,9 @@ final class LintContexts {
    * Returns the severity that has the same name as an enum constant, or empty for {@code off} and
    * {@code never}.
    */
-  private static Optional<Severity> toSeverity(Enum<?> said) {
+  private static Optional<Severity> toSeverity(Enum<?> level) {
     for (Severity severity : Severity.values()) {
-      if (severity.name().equals(said.name())) {
+      if (severity.name().equals(level.name())) {
         return Optional.of(severity);
       }
     }

@@ -27,8 +27,8 @@ record LintOptions(
     String subject,
     boolean details) {
   /**
-   * Returns all options as text. This method is written by hand, because the default {@code
-   * toString} of a record is slow on first use and would delay a cached lint run.
+   * Returns all options as text. This method is written by hand, because the default
+   * {@code toString} of a record is slow on first use and would delay a cached lint run.
    */
   @Override
   public String toString() {

@@ -53,17 +53,17 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
    * Prints findings to the console, and fails the build if the lint run has failed.
    *
    * @param report all findings
-   * @param shown the findings to print
+   * @param findingsToPrint the findings to print
    * @param subject the name of the linted input
    * @param isSuppressible whether the findings can be suppressed; false for compile errors in
    *     kafka.yaml
    */
-  void print(LintReport report, LintReport shown, String subject, boolean isSuppressible)
+  void print(LintReport report, LintReport findingsToPrint, String subject, boolean isSuppressible)
       throws MojoFailureException {
     Log log = module.log();
     ProjectPaths paths = module.paths();
     LintConsole console = new LintConsole(
-        shown.withEachFinding(module::qualifyCommands),
+        findingsToPrint.withEachFinding(module::qualifyCommands),
         paths.prefix(),
         this::readSourceText,
         options.details(),
@@ -72,7 +72,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
       // Bypass Maven's logger, because GitHub recognizes workflow commands only on lines without a
       // log prefix.
-      GitHubCommands.lines(shown, tool()).forEach(Console.stdout()::println);
+      GitHubCommands.lines(findingsToPrint, tool()).forEach(Console.stdout()::println);
     }
     Optional<String> explanation =
         Console.explainCommandHint(console.firstShownFinding().stream(), module);
@@ -96,7 +96,7 @@ record LintOutput(BuildModule module, LintOptions options, Map<String, String> t
     List<String> lines = new ArrayList<>(List.of("\n" + summary));
     explanation.ifPresent(lines::add);
     if (isSuppressible && !console.isBrief()) {
-      lines.addAll(SuppressionHint.lines(shown, paths.prefix()));
+      lines.addAll(SuppressionHint.lines(findingsToPrint, paths.prefix()));
     }
     throw new MojoFailureException(String.join("\n", lines));
   }

@@ -97,9 +97,9 @@ final class LintTask {
   }
 
   /** Reports the compile errors in a kafka.yaml and fails the build. */
-  void reportCompileErrors(CompileStep step, Findings said)
+  void reportCompileErrors(CompileStep step, Findings compilerFindings)
       throws MojoExecutionException, MojoFailureException {
-    lint.add(said.sorted(), LintSettings.DEFAULT);
+    lint.add(compilerFindings.sorted(), LintSettings.DEFAULT);
     LintReport report = lint.run().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.write(report);
@@ -109,13 +109,13 @@ final class LintTask {
   /**
    * Lints the manifests compiled from a kafka.yaml, and checks that the committed manifests match.
    */
-  void lintCommitted(CompileStep step, Compilation compilation, Findings said)
+  void lintCommitted(CompileStep step, Compilation compilation, Findings compilerFindings)
       throws MojoExecutionException, MojoFailureException {
     Findings changes = new Findings();
     Map<String, Integer> minIsr =
         step.compare(step.committed(), compilation, Set.of(), changes).minIsr();
     LintSettings settings = lint.lint(step.fileName(), step.outputName(), compilation, minIsr);
-    lint.add(said.sorted(), settings);
+    lint.add(compilerFindings.sorted(), settings);
     Place file = Place.ofFile(step.fileName());
     for (Finding change : changes.sorted()) {
       if (change.rule().equals(TransitionRules.MIN_ISR_CHANGE_IGNORED)) {
@@ -150,7 +150,7 @@ final class LintTask {
     finish(settings, step.displayFile(), step.hasAllEnvironments());
   }
 
-  private void finish(LintSettings settings, String subject, boolean isWhole)
+  private void finish(LintSettings settings, String subject, boolean isCompleteRun)
       throws MojoExecutionException, MojoFailureException {
     if (options.updateBaseline() && options.baseline().isPresent()) {
       Path file = options.baseline().get();
@@ -163,7 +163,7 @@ final class LintTask {
       module.log().info("Wrote " + module.paths().displayPath(file));
       return;
     }
-    LintReport report = isWhole ? lint.run().finish(settings) : lint.run().finishPartialRun();
+    LintReport report = isCompleteRun ? lint.run().finish(settings) : lint.run().finishPartialRun();
     LintOutput output = new LintOutput(module, options, lint.texts());
     output.write(report);
     LintReport errors = report.errors();

@@ -28,10 +28,10 @@ final class LocalBrokers implements AutoCloseable {
   private final PodSupervisor supervisor;
   private final Thread thread = new Thread(this::supervise, "kafka-k3s-pods");
 
-  private LocalBrokers(LocalCluster cluster, Path directory, boolean restarts, Log log) {
+  private LocalBrokers(LocalCluster cluster, Path directory, boolean shouldRestart, Log log) {
     this.cluster = cluster;
     this.files = new ClientFiles(cluster, directory);
-    this.restarts = restarts;
+    this.restarts = shouldRestart;
     this.log = log;
     this.supervisor = new PodSupervisor(
         cluster.pods(),
@@ -47,7 +47,7 @@ final class LocalBrokers implements AutoCloseable {
    * @param bundle the cluster's manifests
    * @param directory the cluster's directory, where the files for tests are written
    * @param timeout the maximum time to wait
-   * @param restarts whether to restart pods that exit, as the kubelet does
+   * @param shouldRestart whether to restart pods that exit, as the kubelet does
    * @throws LocalException if a pod exits or is not ready in time; the message includes errors from
    *     its log
    */
@@ -56,10 +56,10 @@ final class LocalBrokers implements AutoCloseable {
       LocalCluster cluster,
       Path directory,
       Duration timeout,
-      boolean restarts,
+      boolean shouldRestart,
       Log log)
       throws LocalException, InterruptedException {
-    LocalBrokers brokers = new LocalBrokers(cluster, directory, restarts, log);
+    LocalBrokers brokers = new LocalBrokers(cluster, directory, shouldRestart, log);
     cluster.setCloseAction(brokers.files::removePods);
     boolean isServing = false;
     try {
@@ -113,7 +113,7 @@ final class LocalBrokers implements AutoCloseable {
 
   private String describePodFailure(PodHandle pod) {
     return supervisor
-        .refusal(pod)
+        .formatError(pod)
         .map(refusal -> pod.name() + " cannot format its disk: " + refusal)
         .orElseGet(() -> pod.name() + " has exited"
             + pod.exitCode().map(code -> " with code " + code).orElse(""));

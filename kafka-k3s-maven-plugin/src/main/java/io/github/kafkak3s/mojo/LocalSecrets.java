@@ -21,23 +21,25 @@ import java.util.Optional;
  * The local copy of one cluster's Secrets.
  *
  * @param path the directory that contains the Secrets
- * @param committed the information about the cluster's CA that is committed to Git
+ * @param committedCa the information about the cluster's CA that is committed to Git
  */
-record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAuthority committed) {
+record LocalSecrets(
+    BuildModule module, Cluster cluster, Path path, CommittedAuthority committedCa) {
   /**
    * Locates the local Secrets of a bundle. Returns empty if the cluster does not use TLS and
    * therefore needs no Secrets.
    *
-   * @param named the module's {@code secretsDirectory} parameter, or null for the default
+   * @param configuredDirectory the module's {@code secretsDirectory} parameter, or null for the
+   *     default
    */
   static Optional<LocalSecrets> of(
-      CompileStep step, Compilation compilation, Bundle bundle, File named) {
+      CompileStep step, Compilation compilation, Bundle bundle, File configuredDirectory) {
     return cluster(compilation.files().get(bundle.directory()))
         .filter(cluster -> cluster.security().isPresent())
         .map(cluster -> new LocalSecrets(
             step.module(),
             cluster,
-            path(step.module(), cluster, named),
+            path(step.module(), cluster, configuredDirectory),
             CommittedAuthority.of(cluster, bundle, step.outputDirectory())));
   }
 
@@ -50,15 +52,15 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
         source, Defaults.NEWEST, new OptionCatalogues(), new Findings(), new ArrayList<>());
   }
 
-  static Path path(BuildModule module, Cluster cluster, File named) {
-    if (named == null) {
+  static Path path(BuildModule module, Cluster cluster, File configuredDirectory) {
+    if (configuredDirectory == null) {
       return module.buildDirectory().resolve("secrets").resolve(cluster.directory());
     }
     ProjectPaths paths = module.paths();
     // When invoked at the build root, plugin version 0.1.0 resolved a module's Secrets directory
     // against that root. Keep using the old directory if it exists and the new one does not.
-    Path former = paths.root().resolve(paths.relativeToProject(named.toPath()));
-    Path own = module.directoryIn(named).resolve(cluster.directory());
+    Path former = paths.root().resolve(paths.relativeToProject(configuredDirectory.toPath()));
+    Path own = module.directoryIn(configuredDirectory).resolve(cluster.directory());
     Path other = module.directoryIn(former.toFile()).resolve(cluster.directory());
     return Files.exists(own) || !Files.exists(other) ? own : other;
   }
@@ -70,7 +72,7 @@ record LocalSecrets(BuildModule module, Cluster cluster, Path path, CommittedAut
    */
   SecretDirectory directory(boolean isNew) {
     return new SecretDirectory(
-        path, cluster, isNew ? committed.assumingNoSecretsExist() : committed);
+        path, cluster, isNew ? committedCa.assumingNoSecretsExist() : committedCa);
   }
 
   /** Returns the directory as printed on the console. */

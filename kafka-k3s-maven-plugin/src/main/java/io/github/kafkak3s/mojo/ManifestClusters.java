@@ -90,7 +90,7 @@ final class ManifestClusters {
         }
       }
       for (Unresolved unknown : bundle.unknowns()) {
-        lines.add(unknown.place() + ": not followed: " + unknown.what());
+        lines.add(unknown.place() + ": not followed: " + unknown.description());
       }
     }
   }
@@ -125,10 +125,10 @@ final class ManifestClusters {
         + " creates are not in the manifests.";
   }
 
-  private static String joinTruncated(List<String> texts, String between) {
+  private static String joinTruncated(List<String> texts, String separator) {
     List<String> shown =
         texts.stream().limit(MAX_LINES).map(Texts::escapeInvisible).toList();
     int more = texts.size() - shown.size();
-    return String.join(between, shown) + (more > 0 ? between + "and " + more + " more" : "");
+    return String.join(separator, shown) + (more > 0 ? separator + "and " + more + " more" : "");
   }
 }

@@ -14,28 +14,28 @@ import org.apache.maven.project.MavenProject;
  * @param executionId the id of the execution whose configuration applies
  */
 record ModuleCall(MavenProject project, String executionId) {
-  private static final String FILE = "kafka-k3s.file";
+  private static final String FILE_PROPERTY = "kafka-k3s.file";
 
   /** Expands a command-line invocation into one invocation per module and kafka.yaml. */
-  static List<ModuleCall> of(BuildModule called) {
-    String id = called.execution().getExecutionId();
-    String file = called.session().getUserProperties().getProperty(FILE);
-    List<MavenProject> modules = called.session().getProjects();
+  static List<ModuleCall> of(BuildModule invokingModule) {
+    String id = invokingModule.execution().getExecutionId();
+    String file = invokingModule.session().getUserProperties().getProperty(FILE_PROPERTY);
+    List<MavenProject> modules = invokingModule.session().getProjects();
     List<MavenProject> some = modules.stream()
         .filter(each -> file != null
             ? containsFile(each, file)
             : id.equals(PomConfiguration.CLI_EXECUTION_ID)
-                || called.forProject(each).pom().hasExecution(id))
+                || invokingModule.forProject(each).pom().hasExecution(id))
         .toList();
     if (some.isEmpty() && (file != null || modules.isEmpty())) {
       // No module matches, so invoke the goal once for the current project. That invocation reports
       // the missing file.
-      return List.of(new ModuleCall(called.project(), id));
+      return List.of(new ModuleCall(invokingModule.project(), id));
     }
     List<ModuleCall> calls = new ArrayList<>();
     for (MavenProject each : some.isEmpty() ? modules : some) {
       List<String> ids = file == null && id.equals(PomConfiguration.CLI_EXECUTION_ID)
-          ? called.forProject(each).pom().executionsByCluster()
+          ? invokingModule.forProject(each).pom().executionIdsPerCluster()
           : List.of(id);
       ids.forEach(execution -> calls.add(new ModuleCall(each, execution)));
     }
@@ -53,7 +53,8 @@ record ModuleCall(MavenProject project, String executionId) {
   }
 
   /** Returns whether this is the invocation that Maven itself has already configured. */
-  boolean isCurrentInvocation(BuildModule called) {
-    return project == called.project() && executionId.equals(called.execution().getExecutionId());
+  boolean isCurrentInvocation(BuildModule invokingModule) {
+    return project == invokingModule.project()
+        && executionId.equals(invokingModule.execution().getExecutionId());
   }
 }

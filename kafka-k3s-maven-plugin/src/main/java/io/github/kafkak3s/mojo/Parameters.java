@@ -62,22 +62,23 @@ final class Parameters {
   }
 
   /** Fails if a parameter has a value that is not one of the allowed names. */
-  static void checkNames(String name, Collection<String> values, Collection<String> known)
+  static void checkNames(String name, Collection<String> values, Collection<String> allowedValues)
       throws MojoFailureException {
     for (String value : values) {
-      String hint = NearestName.didYouMeanHint(value, known);
+      String hint = NearestName.didYouMeanHint(value, allowedValues);
       check(
-          known.contains(value),
+          allowedValues.contains(value),
           name,
           value,
-          "is not one of " + String.join(", ", known) + (hint.isEmpty() ? "" : "; " + hint));
+          "is not one of " + String.join(", ", allowedValues)
+              + (hint.isEmpty() ? "" : "; " + hint));
     }
   }
 
-  static void check(boolean isRight, String name, String text, String fault)
+  static void check(boolean isValid, String name, String text, String errorMessage)
       throws MojoFailureException {
-    if (!isRight) {
-      throw new MojoFailureException("kafka-k3s." + name + ": \"" + text + "\" " + fault);
+    if (!isValid) {
+      throw new MojoFailureException("kafka-k3s." + name + ": \"" + text + "\" " + errorMessage);
     }
   }
 }

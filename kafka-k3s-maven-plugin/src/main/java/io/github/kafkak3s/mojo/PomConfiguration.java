@@ -74,7 +74,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
    * the module. Omits Maven's {@code default-cli} execution if its kafka.yaml does not exist and
    * there are other executions to run.
    */
-  List<String> executionsByCluster() {
+  List<String> executionIdsPerCluster() {
     List<PluginExecution> keeping = plugin().map(Plugin::getExecutions).orElse(List.of()).stream()
         .filter(each -> each.getGoals().stream().anyMatch(MANIFEST_GOALS::contains))
         .toList();
@@ -100,7 +100,7 @@ record PomConfiguration(MavenProject project, String pluginKey) {
 
   /** Returns whether a command-line goal in this module would read the given kafka.yaml. */
   boolean readsFile(Path file) {
-    return executionsByCluster().stream().anyMatch(id -> kafkaYamlPath(id).equals(file));
+    return executionIdsPerCluster().stream().anyMatch(id -> kafkaYamlPath(id).equals(file));
   }
 
   /** Returns the kafka.yaml that an execution reads. */
@@ -149,10 +149,10 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return List.of(kafkaYamlPath(executionId), outputDirectoryOf(executionId));
   }
 
-  private Path resolvePathParameter(String executionId, String parameter, String otherwise) {
+  private Path resolvePathParameter(String executionId, String parameter, String defaultPath) {
     Path base =
         project.getBasedir() == null ? Path.of("") : project.getBasedir().toPath();
-    return base.resolve(parameterValue(executionId, parameter).orElse(otherwise))
+    return base.resolve(parameterValue(executionId, parameter).orElse(defaultPath))
         .toAbsolutePath()
         .normalize();
   }

@@ -44,8 +44,10 @@ record ProjectPaths(Path root, Path base) {
    * Returns the configured file, or the file with the default name in the project if none is
    * configured.
    */
-  Path resolve(File named, String name) {
-    return named == null ? base.resolve(name) : named.toPath().toAbsolutePath().normalize();
+  Path resolve(File configuredFile, String defaultName) {
+    return configuredFile == null
+        ? base.resolve(defaultName)
+        : configuredFile.toPath().toAbsolutePath().normalize();
   }
 
   /** Returns a path relative to the project, for example {@code deploy/kafka}. */

@@ -34,8 +34,8 @@ public final class RehearseMojo extends AbstractLintMojo {
   /**
    * A comma-separated list of the steps to run: {@code form} (start the cluster), {@code topics}
    * (create the topics), {@code roll} (perform a rolling update), {@code kill} (kill and restart
-   * pods), {@code limits} (stop as many pods as each guarantee allows, then one more), {@code
-   * verify} (read back all acknowledged records) and {@code disks} (wipe more disks than the
+   * pods), {@code limits} (stop as many pods as each guarantee allows, then one more),
+   * {@code verify} (read back all acknowledged records) and {@code disks} (wipe more disks than the
    * cluster can tolerate losing). The {@code form} step always runs, and the {@code topics} step
    * runs whenever a later step is selected. Defaults to all steps except {@code disks}.
    */
@@ -128,14 +128,14 @@ public final class RehearseMojo extends AbstractLintMojo {
     if (rehearseDrill == null) {
       return RehearsalSettings.DEFAULT_STEPS;
     }
-    List<String> known = Arrays.stream(Step.values()).map(Step::word).toList();
+    List<String> known = Arrays.stream(Step.values()).map(Step::label).toList();
     List<String> wanted =
         Arrays.stream(rehearseDrill.split(",")).map(String::strip).toList();
     // A value of only commas splits into an empty list, so validate the raw value in that case.
     Parameters.checkNames(
         "rehearse.drill", wanted.isEmpty() ? List.of(rehearseDrill) : wanted, known);
     return Arrays.stream(Step.values())
-        .filter(step -> wanted.contains(step.word()))
+        .filter(step -> wanted.contains(step.label()))
         .collect(Collectors.toSet());
   }
 }

@@ -83,38 +83,39 @@ record RehearseTask(
     return names;
   }
 
-  private static String title(RunnableCluster each) {
-    return each.name() + " of " + each.directory();
+  private static String title(RunnableCluster target) {
+    return target.name() + " of " + target.directory();
   }
 
   private static String sanitizedName(RunnableCluster cluster) {
     return cluster.name().replaceAll("[^A-Za-z0-9.-]", "-");
   }
 
-  private Optional<String> rehearse(RunnableCluster each, KafkaJars kafka, Path directory)
+  private Optional<String> rehearse(RunnableCluster target, KafkaJars kafka, Path directory)
       throws MojoExecutionException {
     LocalSettings brokers = new LocalSettings(directory, Addressing.OWN_ADDRESSES, heap, false);
     String version = kafka.release().version();
-    module.log().info("Rehearsing " + title(each) + " on Kafka " + version);
+    module.log().info("Rehearsing " + title(target) + " on Kafka " + version);
     Rehearsal rehearsal;
-    try (LocalCluster local = LocalCluster.prepare(each.bundle(), each.cluster(), kafka, brokers)) {
-      rehearsal =
-          RehearsalRun.run(each.bundle(), each.cluster(), local, settings, (line, isMilestone) -> {
+    try (LocalCluster local =
+        LocalCluster.prepare(target.bundle(), target.cluster(), kafka, brokers)) {
+      rehearsal = RehearsalRun.run(
+          target.bundle(), target.cluster(), local, settings, (line, isMilestone) -> {
             // In batch mode, print only milestones, to keep CI logs short.
             if (isMilestone || module.session().getRequest().isInteractiveMode()) {
               module.log().info(line);
             }
           });
     } catch (LocalException e) {
-      return Optional.of(title(each) + " cannot be rehearsed: " + e.getMessage());
+      return Optional.of(title(target) + " cannot be rehearsed: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new MojoExecutionException("The rehearsal of " + each.name() + " was interrupted", e);
+      throw new MojoExecutionException("The rehearsal of " + target.name() + " was interrupted", e);
     }
     Path report = writeReports(rehearsal, directory);
     return rehearsal.verdict() == Verdict.HOLDS
         ? Optional.empty()
-        : Optional.of(failureMessage(each, rehearsal, report));
+        : Optional.of(failureMessage(target, rehearsal, report));
   }
 
   /** Writes the reports, prints the result table, and returns the path of the report page. */
@@ -129,8 +130,8 @@ record RehearseTask(
     return page;
   }
 
-  private String failureMessage(RunnableCluster each, Rehearsal rehearsal, Path report) {
-    StringBuilder text = new StringBuilder(title(each))
+  private String failureMessage(RunnableCluster target, Rehearsal rehearsal, Path report) {
+    StringBuilder text = new StringBuilder(title(target))
         .append(": ")
         .append(RehearsalMessages.heading(rehearsal.verdict()));
     RehearsalMessages.failureMessages(rehearsal)

@@ -51,7 +51,7 @@ final class RepairCommand {
   }
 
   /** Quotes a shell argument if necessary. */
-  static String quoteIfNeeded(String word) {
-    return word.matches("[\\w./:=,@%+~-]+") ? word : '"' + word + '"';
+  static String quoteIfNeeded(String argument) {
+    return argument.matches("[\\w./:=,@%+~-]+") ? argument : '"' + argument + '"';
   }
 }

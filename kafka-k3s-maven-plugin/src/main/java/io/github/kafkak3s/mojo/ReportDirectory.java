@@ -17,10 +17,10 @@ final class ReportDirectory {
    * Returns the report directory of one module.
    *
    * @param modules all modules of the build, including unselected modules
-   * @param named the configured directory
+   * @param configuredDirectory the configured directory
    */
-  static Path of(List<MavenProject> modules, MavenProject module, File named) {
-    Path directory = named.toPath().toAbsolutePath().normalize();
+  static Path of(List<MavenProject> modules, MavenProject module, File configuredDirectory) {
+    Path directory = configuredDirectory.toPath().toAbsolutePath().normalize();
     if (modules.size() < 2 || isInsideLeafModule(modules, module, directory)) {
       return directory;
     }
@@ -35,13 +35,13 @@ final class ReportDirectory {
   /** Returns whether the directory is inside a leaf module, and therefore not shared. */
   private static boolean isInsideLeafModule(
       List<MavenProject> modules, MavenProject module, Path directory) {
-    return isIn(module, directory)
+    return isInsideModule(module, directory)
         && modules.stream()
             .filter(each -> each != module && each.getBasedir() != null)
-            .noneMatch(each -> isIn(module, each.getBasedir().toPath()));
+            .noneMatch(each -> isInsideModule(module, each.getBasedir().toPath()));
   }
 
-  private static boolean isIn(MavenProject module, Path path) {
+  private static boolean isInsideModule(MavenProject module, Path path) {
     return module.getBasedir() != null
         && path.startsWith(module.getBasedir().toPath().toAbsolutePath().normalize());
   }

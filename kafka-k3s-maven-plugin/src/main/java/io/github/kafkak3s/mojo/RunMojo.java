@@ -17,11 +17,11 @@ import org.apache.maven.plugins.annotations.Mojo;
  */
 @Mojo(name = "run", requiresProject = false, threadSafe = true)
 public final class RunMojo extends AbstractLocalMojo {
-  private static final long CLEAN_MILLIS = 3_000;
+  private static final long RESTART_DELAY_MILLIS = 3_000;
 
   @Override
   public void execute() throws MojoExecutionException, MojoFailureException {
-    Optional<ModuleCall> other = otherModule();
+    Optional<ModuleCall> other = findModuleToDelegateTo();
     if (other.isPresent()) {
       execute(other.get());
       return;
@@ -38,7 +38,7 @@ public final class RunMojo extends AbstractLocalMojo {
     try {
       while (!runUntilStopped(step, compilation.get())) {
         // Wait before restarting the brokers, because mvn clean may still be deleting their files.
-        Thread.sleep(CLEAN_MILLIS);
+        Thread.sleep(RESTART_DELAY_MILLIS);
         getLog().info("Restarting the brokers");
       }
     } catch (InterruptedException e) {
@@ -56,7 +56,8 @@ public final class RunMojo extends AbstractLocalMojo {
     try (LocalBrokers brokers = start(step, compilation, "run")) {
       Path client = step.module().executionDirectory().resolve("run/client.properties");
       getLog().info("For clients: " + step.paths().displayPath(client));
-      Optional<String> users = brokers.cluster().users().map(step.paths()::displayPath);
+      Optional<String> users =
+          brokers.cluster().userConfigDirectory().map(step.paths()::displayPath);
       users.ifPresent(
           each -> getLog().info("As a user of kafka.yaml: " + each + "/<name>.properties"));
       return Foreground.await(module(), () -> !brokers.cluster().isClosed());
@@ -68,7 +69,8 @@ public final class RunMojo extends AbstractLocalMojo {
    * Maven runs this goal only once per build, so the goal may have to delegate to that module.
    * Returns empty if no delegation is needed.
    */
-  private Optional<ModuleCall> otherModule() throws MojoExecutionException, MojoFailureException {
+  private Optional<ModuleCall> findModuleToDelegateTo()
+      throws MojoExecutionException, MojoFailureException {
     BuildModule called = module();
     if (file != null) {
       return Optional.empty();
@@ -87,11 +89,13 @@ public final class RunMojo extends AbstractLocalMojo {
     return calls.stream().filter(each -> !each.isCurrentInvocation(called)).findFirst();
   }
 
-  private static String multipleClustersMessage(BuildModule called, List<ModuleCall> calls) {
+  private static String multipleClustersMessage(
+      BuildModule invokingModule, List<ModuleCall> calls) {
     List<String> files = calls.stream()
-        .map(each -> called
+        .map(each -> invokingModule
             .paths()
-            .displayPath(called.forProject(each.project()).pom().kafkaYamlPath(each.executionId())))
+            .displayPath(
+                invokingModule.forProject(each.project()).pom().kafkaYamlPath(each.executionId())))
         .toList();
     ModuleCall first = calls.get(0);
     boolean isModule =

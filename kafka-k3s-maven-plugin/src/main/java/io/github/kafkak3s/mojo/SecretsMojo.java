@@ -32,13 +32,13 @@ import org.apache.maven.plugins.annotations.Parameter;
  */
 @Mojo(name = "secrets", requiresProject = false, threadSafe = true)
 public final class SecretsMojo extends AbstractClusterMojo {
-  private static final String NO_USERS =
+  private static final String NO_USERS_MESSAGE =
       " needs no Secret from this goal: it has no users, and cert-manager issues its certificate";
 
   /**
    * The directory to write the Secrets to. Each cluster or environment has its own subdirectory.
-   * Defaults to {@code kafka-k3s/secrets} in the build directory, usually {@code
-   * target/kafka-k3s/secrets}.
+   * Defaults to {@code kafka-k3s/secrets} in the build directory, usually
+   * {@code target/kafka-k3s/secrets}.
    */
   @Parameter(property = "kafka-k3s.secretsDirectory")
   private File secretsDirectory;
@@ -115,7 +115,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
       } else {
         printResult(files, directory.generateMissingSecrets());
       }
-      printNamespaces(files.cluster(), directory.otherNamespaces());
+      printNamespaceHints(files.cluster(), directory.otherNamespaces());
     } catch (IOException e) {
       failures.add("Cannot write Secrets to " + shown + ": " + YamlSource.describeError(e));
     } catch (GeneralSecurityException e) {
@@ -128,7 +128,7 @@ public final class SecretsMojo extends AbstractClusterMojo {
     UserCertificates certificates = new UserCertificates(files.cluster());
     List<String> written = certificates.write(files.path());
     if (written.isEmpty()) {
-      getLog().info(files.cluster().directory() + NO_USERS);
+      getLog().info(files.cluster().directory() + NO_USERS_MESSAGE);
       return;
     }
     String shown = files.displayName();
@@ -145,11 +145,11 @@ public final class SecretsMojo extends AbstractClusterMojo {
     }
   }
 
-  private void printNamespaces(Cluster cluster, List<String> others) {
+  private void printNamespaceHints(Cluster cluster, List<String> clientNamespaces) {
     getLog()
         .info("If kubectl answers that namespace " + cluster.namespace()
             + " is not found, apply the manifests first, or let Argo CD or Flux do it");
-    for (String namespace : others) {
+    for (String namespace : clientNamespaces) {
       getLog()
           .info("The manifests do not create the clients' namespace " + namespace
               + ". If it does not exist: kubectl create namespace " + namespace);
@@ -173,13 +173,13 @@ public final class SecretsMojo extends AbstractClusterMojo {
           + " password, and run this goal again");
     }
     String certificate = RepairCommand.quoteIfNeeded(
-        files.module().paths().displayPath(files.committed().file()));
+        files.module().paths().displayPath(files.committedCa().file()));
     if (result.isCommittable()) {
       log.info("Commit " + certificate + ", the cluster's public CA certificate:"
           + " it stops this goal from creating a second CA on another computer");
     }
     if (result.written().isEmpty() && result.kept().isEmpty()) {
-      log.info(cluster.directory() + NO_USERS);
+      log.info(cluster.directory() + NO_USERS_MESSAGE);
       return;
     }
     if (result.written().isEmpty()) {

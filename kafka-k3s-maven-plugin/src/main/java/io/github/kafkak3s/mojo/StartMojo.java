@@ -13,9 +13,10 @@ import org.apache.maven.plugins.annotations.Parameter;
 /**
  * Starts the cluster defined in kafka.yaml on your machine, for the module's integration tests. The
  * brokers have the same node IDs, settings and listeners as in production, but use small heaps and
- * listen on free ports. Tests can read the broker addresses from the system property {@code
- * kafka-k3s.bootstrapServers} or from the file {@code target/kafka-k3s/local/client.properties}.
- * The brokers are shut down by the {@code stop} goal, or when the module fails or the build ends.
+ * listen on free ports. Tests can read the broker addresses from the system property
+ * {@code kafka-k3s.bootstrapServers} or from the file
+ * {@code target/kafka-k3s/local/client.properties}. The brokers are shut down by the {@code stop}
+ * goal, or when the module fails or the build ends.
  */
 @Mojo(name = "start", defaultPhase = LifecyclePhase.PRE_INTEGRATION_TEST, threadSafe = true)
 public final class StartMojo extends AbstractLocalMojo {
@@ -78,7 +79,7 @@ public final class StartMojo extends AbstractLocalMojo {
     }
     LocalBrokers brokers = start(step, compilation.get(), "local");
     kept.register(brokers, subject, module);
-    Optional<Path> users = brokers.cluster().users();
+    Optional<Path> users = brokers.cluster().userConfigDirectory();
     properties.set(brokers.cluster().bootstrapServers(), users);
     String lost = module.session().getUserProperties().containsKey(TestProperties.ARG_LINE)
         ? "argLine is given on the command line and overrides this module's"

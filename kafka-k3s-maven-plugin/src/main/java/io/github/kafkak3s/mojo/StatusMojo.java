@@ -100,7 +100,7 @@ public final class StatusMojo extends AbstractGoalMojo {
   }
 
   private void report(
-      CommittedManifests committed, Optional<Duration> timeout, Optional<Severity> lowest)
+      CommittedManifests committed, Optional<Duration> timeout, Optional<Severity> threshold)
       throws MojoFailureException {
     Kubectl kubectl = new Kubectl("kubectl", context == null ? "" : context, committed.namespace());
     Status found;
@@ -118,7 +118,7 @@ public final class StatusMojo extends AbstractGoalMojo {
       if (!e.help().isEmpty()) {
         getLog().error("  help: " + e.help());
       }
-      failIfSevereEnough(lowest, Severity.ERROR, e.getMessage());
+      failIfSevereEnough(threshold, Severity.ERROR, e.getMessage());
       return;
     }
     for (Problem problem : found.problems()) {
@@ -134,18 +134,18 @@ public final class StatusMojo extends AbstractGoalMojo {
     }
     if (isTimeout) {
       String cause =
-          found.problems().isEmpty() ? "" : ": " + found.problems().get(0).what();
+          found.problems().isEmpty() ? "" : ": " + found.problems().get(0).cause();
       String message =
           "The rollout did not complete within " + timeout.orElseThrow().toSeconds() + " s" + cause;
       getLog().error(message);
-      failIfSevereEnough(lowest, Severity.ERROR, message);
+      failIfSevereEnough(threshold, Severity.ERROR, message);
     }
     if (found.problems().isEmpty()) {
       getLog().info(found.summary());
     }
 
     for (Problem problem : found.problems()) {
-      failIfSevereEnough(lowest, problem.severity(), problem.what());
+      failIfSevereEnough(threshold, problem.severity(), problem.cause());
     }
   }
 
@@ -161,10 +161,10 @@ public final class StatusMojo extends AbstractGoalMojo {
     return options;
   }
 
-  private static void failIfSevereEnough(Optional<Severity> lowest, Severity severity, String what)
-      throws MojoFailureException {
-    if (lowest.isPresent() && severity.compareTo(lowest.get()) <= 0) {
-      throw new MojoFailureException(what);
+  private static void failIfSevereEnough(
+      Optional<Severity> threshold, Severity severity, String message) throws MojoFailureException {
+    if (threshold.isPresent() && severity.compareTo(threshold.get()) <= 0) {
+      throw new MojoFailureException(message);
     }
   }
 
@@ -172,7 +172,7 @@ public final class StatusMojo extends AbstractGoalMojo {
    * Returns a list that contains the one bundle to compare the cluster with, or an empty list if
    * this module has no manifests.
    */
-  private List<CommittedManifests> findCommittedManifests(Optional<Severity> lowest)
+  private List<CommittedManifests> findCommittedManifests(Optional<Severity> threshold)
       throws MojoFailureException {
     Path saved = status == null ? null : status.toPath().resolve(SavedAnswers.COMMITTED);
     ProjectPaths paths = module().paths();
@@ -203,7 +203,7 @@ public final class StatusMojo extends AbstractGoalMojo {
     String none = "No manifests of Kafka in " + paths.displayPath(directory);
     getLog().info(none);
     if (isOnlyModule) {
-      failIfSevereEnough(lowest, Severity.ERROR, none);
+      failIfSevereEnough(threshold, Severity.ERROR, none);
     }
     return List.of();
   }

@@ -49,8 +49,8 @@ import org.junit.jupiter.api.DynamicTest;
  * on the state left by the previous cases.
  */
 final class BackupCases {
-  private static final int RETRY = 1;
-  private static final int NEEDS_USER = 2;
+  private static final int EXIT_RETRIABLE = 1;
+  private static final int EXIT_PERMANENT_FAILURE = 2;
 
   /**
    * The name of a topic in which the record at offset n has the timestamp {@link #historyStart} +
@@ -86,7 +86,9 @@ final class BackupCases {
   static Stream<DynamicTest> withFailures(String release) {
     BackupCases cases = new BackupCases(release);
     return cases.basicCasesFollowedBy(
-        dynamicTest("keeps the provisioner from creating empty topics", cases::guardsProvisioner),
+        dynamicTest(
+            "keeps the provisioner from creating empty topics",
+            cases::provisionerDoesNotRecreateBackedUpTopic),
         dynamicTest("never overwrites a topic", cases::neverOverwritesTopic),
         dynamicTest("refuses expired records", cases::refusesExpiredRecords),
         dynamicTest("reports a wrong password", cases::reportsWrongPassword),
@@ -95,13 +97,15 @@ final class BackupCases {
         dynamicTest("prunes and checks the repository", cases::prunesAndChecks));
   }
 
-  private Stream<DynamicTest> basicCasesFollowedBy(DynamicTest... more) {
+  private Stream<DynamicTest> basicCasesFollowedBy(DynamicTest... additionalCases) {
     Stream<DynamicTest> basic = Stream.of(
         dynamicTest("backs up during writes", this::backsUpDuringWrites),
         dynamicTest("restores offsets and groups", this::restoresOffsetsAndGroups),
         dynamicTest("restores start offsets and indexes", this::restoresStartOffsetsAndIndexes),
         dynamicTest("does nothing when repeated", this::doesNothingWhenRepeated));
-    return Stream.concat(basic, Stream.of(more)).map(this::skipAfterFailure).onClose(this::close);
+    return Stream.concat(basic, Stream.of(additionalCases))
+        .map(this::skipAfterFailure)
+        .onClose(this::close);
   }
 
   private DynamicTest skipAfterFailure(DynamicTest test) {
@@ -238,12 +242,14 @@ final class BackupCases {
         .assertNothingLost();
   }
 
-  private void guardsProvisioner() throws Exception {
+  private void provisionerDoesNotRecreateBackedUpTopic() throws Exception {
     delete(COMPACTED);
     String topic = "topic customers cleanup.policy=compact";
     assertContains(
         "Topic customers has vanished",
-        cluster.provision("backup enabled", topic, "topic fresh").awaitExit(NEEDS_USER));
+        cluster
+            .provision("backup enabled", topic, "topic fresh")
+            .awaitExit(EXIT_PERMANENT_FAILURE));
     assertTrue(topics().contains("fresh"));
     Run waiting = cluster.provision("backup enabled", "restore guarded", topic);
     waiting.awaitOutput("waiting until the restore");
@@ -258,20 +264,21 @@ final class BackupCases {
 
   private void neverOverwritesTopic() throws Exception {
     String log = restore("copy", "restore/topic/orders=orders", "restore/topic/payments=copy")
-        .awaitExit(NEEDS_USER);
+        .awaitExit(EXIT_PERMANENT_FAILURE);
     assertContains("A topic orders exists, and a restore never overwrites a topic", log);
     String read = cluster.startWorkload("read", List.of("copy")).awaitExit(0);
     RestoreAudit audit = RestoreAudit.of(
         written, read.replace(" copy ", " " + TRANSACTIONAL + " "), List.of(TRANSACTIONAL));
-    assertEquals(audit.acknowledged(), audit.equal());
-    assertEquals(0, audit.equalPositions());
+    assertEquals(audit.acknowledged(), audit.matchingRecords());
+    assertEquals(0, audit.matchingPositions());
   }
 
   private void refusesExpiredRecords() throws Exception {
     String selection = "restore/topic/history=history";
     String declared = "declared/history/state=present";
     String retention = "declared/history/config/retention.ms=";
-    String log = restore("old", selection, declared, retention + 3_600_000).awaitExit(NEEDS_USER);
+    String log = restore("old", selection, declared, retention + 3_600_000)
+        .awaitExit(EXIT_PERMANENT_FAILURE);
     Matcher advice =
         Pattern.compile("Set retention.ms: ([0-9]+) in topics.history.config").matcher(log);
     assertTrue(advice.find(), log);
@@ -283,7 +290,7 @@ final class BackupCases {
   private void reportsWrongPassword() throws Exception {
     assertContains(
         "The password does not open the repository",
-        cluster.start("backup", 0, "wrong").awaitExit(NEEDS_USER));
+        cluster.start("backup", 0, "wrong").awaitExit(EXIT_PERMANENT_FAILURE));
     String report =
         Files.readString(cluster.volume(0, 0).resolve("kafka-k3s-backup/backup.report"));
     assertContains("state=failed", report);
@@ -295,7 +302,9 @@ final class BackupCases {
       String repository = "rest:http://127.0.0.1:" + silent.getLocalPort() + "/";
       assertContains(
           "Cannot open the repository " + repository,
-          cluster.start("backup", 0, PASSWORD, "repository=" + repository).awaitExit(RETRY));
+          cluster
+              .start("backup", 0, PASSWORD, "repository=" + repository)
+              .awaitExit(EXIT_RETRIABLE));
     }
     assertNoLinks();
   }

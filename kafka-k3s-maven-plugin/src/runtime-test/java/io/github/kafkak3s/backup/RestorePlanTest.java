@@ -19,42 +19,42 @@ class RestorePlanTest {
 
   @Test
   void takesEachPartitionFromTheNewestSnapshotThatHasIt() throws Exception {
-    snapshot(10, "shop/kafka", "id", 0, 1, 2);
-    snapshot(20, "shop/kafka", "id", 0, 1);
-    snapshot(30, "shop/kafka", "id", 1);
-    snapshot(35, "other/kafka", "id", 0, 1, 2);
-    snapshot(40, "shop/kafka", "id", 0, 1, 2);
+    addSnapshot(10, "shop/kafka", "id", 0, 1, 2);
+    addSnapshot(20, "shop/kafka", "id", 0, 1);
+    addSnapshot(30, "shop/kafka", "id", 1);
+    addSnapshot(35, "other/kafka", "id", 0, 1, 2);
+    addSnapshot(40, "shop/kafka", "id", 0, 1, 2);
     assertEquals(Map.of(0, "20", 1, "30", 2, "10"), sources(40));
     assertEquals(Map.of(0, "40", 1, "40", 2, "40"), sources(41));
   }
 
   @Test
-  void neverMixesInAnEarlierTopicOfTheSameName() throws Exception {
-    snapshot(10, "shop/kafka", "deleted", 0, 1, 2);
-    snapshot(20, "shop/kafka", "recreated", 1);
+  void ignoresSnapshotsOfEarlierTopicWithSameName() throws Exception {
+    addSnapshot(10, "shop/kafka", "deleted", 0, 1, 2);
+    addSnapshot(20, "shop/kafka", "recreated", 1);
     assertEquals(Map.of(1, "20"), sources(30));
   }
 
   @Test
-  void namesTheOldestRestorePointIfTheTimeIsTooEarly() {
-    snapshot(10, "shop/kafka", "id", 0);
-    snapshot(20, "shop/kafka", "id", 0);
+  void suggestsOldestRestorePointWhenTimeIsTooEarly() {
+    addSnapshot(10, "shop/kafka", "id", 0);
+    addSnapshot(20, "shop/kafka", "id", 0);
     assertRefused("Set restore.before to 1970-01-01T00:00:11Z or later", () -> plan(5));
   }
 
   @Test
-  void namesTheOtherClustersIfThisOneHasNoBackup() {
-    snapshot(10, "other/kafka", "id", 0);
+  void suggestsOtherClustersWhenClusterHasNoBackup() {
+    addSnapshot(10, "other/kafka", "id", 0);
     assertRefused("Set restore.from to one of [other/kafka]", () -> plan(20));
   }
 
   @Test
   void refusesTopicThatWasAlreadyDeleted() {
-    snapshot(10, "shop/kafka", "id", 0);
+    addSnapshot(10, "shop/kafka", "id", 0);
     assertRefused("before it was deleted", () -> plan(20).sources("payments"));
   }
 
-  private void snapshot(int second, String cluster, String topicId, int... partitions) {
+  private void addSnapshot(int second, String cluster, String topicId, int... partitions) {
     String id = Integer.toString(second);
     snapshots.add(0, new Snapshot(id, Instant.ofEpochSecond(second), "kafka-0", cluster, "/"));
     Manifest manifest = new Manifest();

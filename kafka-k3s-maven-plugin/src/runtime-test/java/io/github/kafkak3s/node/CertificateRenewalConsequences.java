@@ -182,22 +182,22 @@ class CertificateRenewalConsequences {
    * @return the killed node
    */
   private static BareNode expireCertificatesAndKillLeader(
-      BareNodes lab, Renewal renewal, LabClient client) throws Exception {
+      BareNodes labNodes, Renewal renewal, LabClient client) throws Exception {
     Authority authority = Authority.createForTests(Authority.KeyKind.EC);
     List<String> names = List.of("kafka-0", "kafka-1", "kafka-2");
     X500Principal subject = new X500Principal("CN=kafka");
     List<BareNode> nodes = new ArrayList<>();
     for (int id : VOTERS) {
-      nodes.add(lab.createNode(id, options(lab, id, renewal)).format());
+      nodes.add(labNodes.createNode(id, options(labNodes, id, renewal)).format());
     }
     Identity first = authority.withLifetime(LIFETIME).issue(subject, names, List.of());
-    mount(lab, first, "first");
+    mount(labNodes, first, "first");
     for (BareNode node : nodes) {
       node.start();
     }
     client.awaitQuorum(VOTERS.length, VOTERS.length);
     client.createTopic("orders");
-    BigInteger serial = mount(lab, authority.issue(subject, names, List.of()), "second");
+    BigInteger serial = mount(labNodes, authority.issue(subject, names, List.of()), "second");
     for (int id : VOTERS) {
       if (renewal != Renewal.ENGINE_FACTORY) {
         // Trigger a certificate reload. Any config change does that, even if it sets the default

@@ -41,7 +41,7 @@ class FormatPermissionTest {
   }
 
   @Test
-  void grantReplacesBlankFileOfAdministrator() throws IOException {
+  void grantOverwritesBlankFileCreatedByAdministrator() throws IOException {
     FormatPermission permission = permissionWithContent("");
     assertTrue(permission.isBlank());
     permission.grant(

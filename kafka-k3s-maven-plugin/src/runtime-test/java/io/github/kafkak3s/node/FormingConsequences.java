@@ -51,7 +51,7 @@ public class FormingConsequences {
       started.add(CompletableFuture.runAsync(() -> {
         try {
           BareNode.ProcessResult ended = init.await();
-          assertEquals(0, ended.exit(), ended::toString);
+          assertEquals(0, ended.exitCode(), ended::toString);
           node.start();
         } catch (Exception e) {
           throw new IllegalStateException(e);
@@ -61,23 +61,23 @@ public class FormingConsequences {
     CompletableFuture.allOf(started.toArray(CompletableFuture[]::new)).join();
   }
 
-  private static void printElapsedTime(String what, long begin) {
-    System.out.printf("  %s: %d s%n", what, (System.nanoTime() - begin) / 1_000_000_000);
+  private static void printElapsedTime(String label, long begin) {
+    System.out.printf("  %s: %d s%n", label, (System.nanoTime() - begin) / 1_000_000_000);
   }
 
   /** Kills a running node, empties its disk and restarts its pod. */
   private static void replaceDisk(
-      EmittedCluster cluster, LiveTraffic traffic, String pod, String what) throws Exception {
+      EmittedCluster cluster, LiveTraffic traffic, String pod, String label) throws Exception {
     traffic.takeLongestGapMillis();
     cluster.node(pod).kill().loseDisk();
     long begin = System.nanoTime();
     start(cluster, List.of(pod));
-    printElapsedTime(what + " has lost its disk, until it is formatted", begin);
-    awaitRecovery(cluster, traffic, List.of(pod), what + " has lost its disk", begin);
+    printElapsedTime(label + " has lost its disk, until it is formatted", begin);
+    awaitRecovery(cluster, traffic, List.of(pod), label + " has lost its disk", begin);
   }
 
   private static void awaitRecovery(
-      EmittedCluster cluster, LiveTraffic traffic, List<String> pods, String what, long begin)
+      EmittedCluster cluster, LiveTraffic traffic, List<String> pods, String label, long begin)
       throws Exception {
     for (String pod : pods) {
       EmittedCluster.awaitReady(cluster.node(pod));
@@ -85,7 +85,7 @@ public class FormingConsequences {
     traffic.awaitWrites();
     traffic.awaitSettled(120_000);
     printElapsedTime(
-        what + ", until all is in sync; longest pause " + traffic.takeLongestGapMillis() + " ms",
+        label + ", until all is in sync; longest pause " + traffic.takeLongestGapMillis() + " ms",
         begin);
   }
 
@@ -109,7 +109,7 @@ public class FormingConsequences {
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       long begin = System.nanoTime();
       start(cluster, THREE);
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       printElapsedTime("first start, until clients write", begin);
       traffic.awaitSettled(60_000);
       String leader = leader(cluster);
@@ -156,7 +156,7 @@ public class FormingConsequences {
       EmittedCluster.awaitReady(cluster.node("kafka-1"));
       cluster.node("kafka-2").kill().loseDisk();
       BareNode.ProcessResult ended = cluster.startInitContainer("kafka-2").await();
-      assertEquals(0, ended.exit(), ended::toString);
+      assertEquals(0, ended.exitCode(), ended::toString);
       assertTrue(ended.output().contains("the other controllers run and have all metadata"));
     }
   }
@@ -200,7 +200,7 @@ public class FormingConsequences {
       long begin = System.nanoTime();
       inits.set(1, cluster.startInitContainer(THREE.get(1)));
       start(cluster, THREE, inits);
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       printElapsedTime("one is killed when it may format its disk, until clients write", begin);
       assertNothingLost(traffic);
     }
@@ -217,7 +217,7 @@ public class FormingConsequences {
     System.out.println("Kafka " + release);
     try (EmittedCluster cluster = EmittedCluster.of(release, yaml(release, 3))) {
       start(cluster, THREE);
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       traffic.awaitSettled(60_000);
       String leader = leader(cluster);
       List<String> lost = new ArrayList<>(THREE);
@@ -249,7 +249,7 @@ public class FormingConsequences {
       }
       begin = System.nanoTime();
       start(cluster, THREE);
-      cluster.write("later", cluster.plainClient(9092)).close();
+      cluster.startTraffic("later", cluster.plainClient(9092)).close();
       printElapsedTime("all disks are lost, until clients write to a new cluster", begin);
     }
   }
@@ -266,7 +266,7 @@ public class FormingConsequences {
     String three = yaml(release, 3);
     try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, yaml(release, 1), three)) {
       start(cluster, List.of("kafka-0"));
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       cluster.change(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       start(cluster, List.of("kafka-1", "kafka-2"));

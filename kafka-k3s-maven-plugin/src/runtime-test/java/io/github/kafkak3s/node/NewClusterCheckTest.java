@@ -20,9 +20,9 @@ class NewClusterCheckTest {
     "EMPTY, EMPTY, false, BOOTSTRAP_DISABLED"
   })
   void allowsNewClusterOnlyIfEveryDiskIsEmpty(
-      Disk own, Disk other, boolean mayBootstrap, NewClusterCheck expected) {
-    Map<String, Answer> answers = answers(other, "process");
-    assertEquals(expected, NewClusterCheck.of(own, mayBootstrap, answers, answers));
+      Disk localDisk, Disk peerDisk, boolean mayBootstrap, NewClusterCheck expected) {
+    Map<String, Answer> answers = answers(peerDisk, "process");
+    assertEquals(expected, NewClusterCheck.of(localDisk, mayBootstrap, answers, answers));
   }
 
   @Test

@@ -30,7 +30,7 @@ class RejoinCheckTest {
   void waitsForLaggingVoterEvenIfMajorityHasCaughtUp() {
     RejoinCheck check = RejoinCheck.of(0, FIRST, quorum(90, 101, 101, 101, 100));
     assertEquals(Outcome.VOTERS_BEHIND, check.outcome());
-    assertEquals("each other voter has all metadata (not yet node 4)", check.awaited());
+    assertEquals("each other voter has all metadata (not yet node 4)", check.pendingCondition());
   }
 
   @Test

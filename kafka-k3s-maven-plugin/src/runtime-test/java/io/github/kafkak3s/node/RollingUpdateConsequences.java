@@ -64,13 +64,15 @@ class RollingUpdateConsequences {
    * Runs a rolling update and returns the smallest ISR size that any partition has while a pod is
    * down.
    *
-   * @param waits whether the update waits for the lagging broker. If true, the replication throttle
-   *     is lifted after a minute. If false, it is lifted when the last pod goes down.
+   * @param waitsForLaggingBroker whether the update waits for the lagging broker. If true, the
+   *     replication throttle is lifted after a minute. If false, it is lifted when the last pod
+   *     goes down.
    */
   private static int smallestIsrDuringUpdate(
-      String name, ManifestModel bundle, String release, boolean waits) throws Exception {
+      String name, ManifestModel bundle, String release, boolean waitsForLaggingBroker)
+      throws Exception {
     try (UpdatedCluster cluster = UpdatedCluster.of(bundle, release);
-        LiveTraffic traffic = cluster.write("live")) {
+        LiveTraffic traffic = cluster.startTraffic("live")) {
       cluster.fill("live", 12);
       cluster.throttle(SLOW, "live");
       cluster.loseDisk(cluster.pods().get(2));
@@ -81,13 +83,14 @@ class RollingUpdateConsequences {
       long begin = System.nanoTime();
       AtomicInteger fewest = new AtomicInteger(3);
       AtomicInteger downs = new AtomicInteger();
-      CompletableFuture<Void> copying =
-          waits ? cluster.throttleAfter(SECONDS, FAST) : CompletableFuture.completedFuture(null);
-      UpdatedCluster.update(cluster.pods(), waits ? 10_000 : 30_000, () -> {
+      CompletableFuture<Void> copying = waitsForLaggingBroker
+          ? cluster.throttleAfter(SECONDS, FAST)
+          : CompletableFuture.completedFuture(null);
+      UpdatedCluster.update(cluster.pods(), waitsForLaggingBroker ? 10_000 : 30_000, () -> {
         for (LabClient.Partition partition : client.partitions("live")) {
           fewest.accumulateAndGet(partition.inSync().size(), Math::min);
         }
-        if (!waits && downs.incrementAndGet() == cluster.pods().size()) {
+        if (!waitsForLaggingBroker && downs.incrementAndGet() == cluster.pods().size()) {
           cluster.throttle(FAST);
         }
       });

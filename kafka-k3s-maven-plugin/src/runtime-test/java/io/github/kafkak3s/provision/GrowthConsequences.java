@@ -55,14 +55,14 @@ public class GrowthConsequences {
       value = {},
       from = "4.1")
   void scalesFromOneNodeToThree(String release) throws Exception {
-    grow(release, "", cluster -> cluster.plainClient(9092));
+    scaleUp(release, "", cluster -> cluster.plainClient(9092));
   }
 
   @Reproduces(
       value = {},
       from = "4.1")
   void scalesSecuredClusterFromOneNodeToThree(String release) throws Exception {
-    grow(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
+    scaleUp(release, SECURED, cluster -> cluster.client("kafka-user-ops"));
   }
 
   /** Supplies the config file of a client with full permissions. */
@@ -70,10 +70,10 @@ public class GrowthConsequences {
     Path of(EmittedCluster cluster) throws IOException;
   }
 
-  private static void grow(String release, String more, Options options) throws Exception {
-    String three = yaml(release, 3) + more;
+  private static void scaleUp(String release, String extraYaml, Options options) throws Exception {
+    String three = yaml(release, 3) + extraYaml;
     try (EmittedCluster cluster =
-        EmittedCluster.forScaleUp(release, yaml(release, 1) + more, three)) {
+        EmittedCluster.forScaleUp(release, yaml(release, 1) + extraYaml, three)) {
       cluster.boot();
       cluster.provision();
       LabClient client = cluster.connectAs(options.of(cluster));
@@ -81,7 +81,7 @@ public class GrowthConsequences {
       client.produce("old", 1000);
       client.produceInTransaction("old", 10);
       assertEquals(1000, client.consume("old", "readers", 1000));
-      LiveTraffic traffic = cluster.write("live", options.of(cluster));
+      LiveTraffic traffic = cluster.startTraffic("live", options.of(cluster));
       traffic.takeLongestGapMillis();
 
       long begin = System.nanoTime();
@@ -130,7 +130,7 @@ public class GrowthConsequences {
               + " longest pause while they joined %s ms, in the restart of the old node %s ms, while"
               + " replicas were copied %s ms, after its kill %s ms%n%s%n",
           release,
-          more.isEmpty() ? "" : " secured",
+          extraYaml.isEmpty() ? "" : " secured",
           ready,
           done,
           seen.acknowledged(),
@@ -175,7 +175,7 @@ public class GrowthConsequences {
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
     try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
       cluster.boot();
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       cluster.change(yaml(release, 5));
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       rollOutNewPods(cluster, traffic, 3, 5);
@@ -198,7 +198,7 @@ public class GrowthConsequences {
     String three = yaml(release, 3).replace("bootstrap: false", "bootstrap: true");
     try (EmittedCluster cluster = EmittedCluster.forScaleUp(release, three, yaml(release, 5))) {
       cluster.boot();
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       cluster.change(yaml(release, 5));
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(List.of("kafka-3", "kafka-4"));
@@ -226,9 +226,9 @@ public class GrowthConsequences {
 
   /** Returns a kafka.yaml with dedicated controllers and brokers. */
   private static String dedicatedRolesYaml(
-      String release, boolean forms, int controllers, int brokers) {
+      String release, boolean bootstrap, int controllers, int brokers) {
     return yaml(release, 1)
-        .replace("bootstrap: true", "bootstrap: " + forms)
+        .replace("bootstrap: true", "bootstrap: " + bootstrap)
         .replace(
             "kafka: {replicas: 1, storage: {size: 10Gi}}",
             ("controllers: {roles: [controller], firstNodeId: 0, replicas: %s, storage: {size: 1Gi}},"
@@ -244,7 +244,7 @@ public class GrowthConsequences {
     try (EmittedCluster cluster =
         EmittedCluster.forScaleUp(release, dedicatedRolesYaml(release, true, 1, 3), three)) {
       cluster.boot();
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       cluster.change(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(List.of("kafka-controllers-1", "kafka-controllers-2"));
@@ -273,7 +273,7 @@ public class GrowthConsequences {
       client.createTopic("old", 12, 1);
       client.produce("old", 1000);
       assertEquals(1000, client.consume("old", "readers", 1000));
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
       cluster.change(three);
       CompletableFuture<String> program = CompletableFuture.supplyAsync(cluster::provision);
       cluster.add(List.of("kafka-brokers-1", "kafka-brokers-2"));

@@ -54,7 +54,7 @@ class InterruptedGrowthConsequences {
       client.createTopic("old", 12, 1, "leader.replication.throttled.replicas=*");
       client.produce("old", OLD_RECORDS);
       client.alterBroker(0, COPY_RATE, "20000");
-      LiveTraffic traffic = cluster.write("live", cluster.plainClient(9092));
+      LiveTraffic traffic = cluster.startTraffic("live", cluster.plainClient(9092));
 
       cluster.change(three);
       cluster.add(List.of("kafka-1", "kafka-2"));

@@ -154,7 +154,7 @@ class PlannerPropertiesTest {
       incoming.forEach((id, bytes) -> {
         assertTrue(scenario.cluster.layout().brokers().contains(id));
         assertFalse(scenario.goals.isLeaving(id));
-        assertTrue(bytes <= disks.room(id));
+        assertTrue(bytes <= disks.usableBytes(id));
       });
     });
   }

@@ -131,9 +131,9 @@ class PlannerTest {
   }
 
   @Test
-  void roomIsHalfOfTheFreeSpaceButNeverTheLastTenth() {
-    assertEquals(400, Disks.room(800, 1000));
-    assertEquals(50, Disks.room(150, 1000));
-    assertEquals(0, Disks.room(90, 1000));
+  void usesAtMostHalfOfFreeSpaceAndKeepsTenPercentFree() {
+    assertEquals(400, Disks.usableBytes(800, 1000));
+    assertEquals(50, Disks.usableBytes(150, 1000));
+    assertEquals(0, Disks.usableBytes(90, 1000));
   }
 }

@@ -44,7 +44,7 @@ final class ProvisionCases {
   private LabClient client;
 
   /** The exit code and output of a provisioner run. */
-  private record Ended(int exit, String output) {}
+  private record RunResult(int exit, String output) {}
 
   private ProvisionCases(BareNodes nodes, Method program) {
     this.nodes = nodes;
@@ -69,7 +69,7 @@ final class ProvisionCases {
             dynamicTest("adds partitions but refuses to remove them", cases::changesPartitions),
             dynamicTest(
                 "refuses a lower replication factor but applies other changes",
-                cases::refusesFactor),
+                cases::refusesLowerReplicationFactor),
             dynamicTest("deletes only topics that are declared absent", cases::deletesAbsentTopics),
             dynamicTest("accepts unusual topic names", cases::acceptsUnusualNames),
             dynamicTest("applies other topics when one fails", cases::continuesAfterFailure),
@@ -174,7 +174,7 @@ final class ProvisionCases {
         run(IMPOSSIBLE, "topic wide partitions=4", "topic made"));
   }
 
-  private void refusesFactor() throws Exception {
+  private void refusesLowerReplicationFactor() throws Exception {
     run(0, "topic single replicas=1");
     assertEquals(
         "topic single: retention.ms=5\n"
@@ -252,9 +252,10 @@ final class ProvisionCases {
   private void appliesWithoutMoving() throws Exception {
     run(0, "topic few replicas=1");
     String[] state = {"topic few replicas=2", "topic another"};
-    Ended ended = start(new ByteArrayOutputStream(), List.of("--apply"), state);
+    RunResult ended = start(new ByteArrayOutputStream(), List.of("--apply"), state);
     assertEquals(
-        new Ended(0, "create topic another\nTopics and users match the declared state.\n"), ended);
+        new RunResult(0, "create topic another\nTopics and users match the declared state.\n"),
+        ended);
     runUntil("waiting for brokers: ", state);
   }
 
@@ -275,16 +276,16 @@ final class ProvisionCases {
   }
 
   private String run(int exit, String... state) {
-    Ended ended = start(state);
+    RunResult ended = start(state);
     assertEquals(exit, ended.exit(), ended.output());
     return ended.output();
   }
 
-  private Ended start(String... state) {
+  private RunResult start(String... state) {
     return start(new ByteArrayOutputStream(), List.of(), state);
   }
 
-  private Ended start(ByteArrayOutputStream output, List<String> options, String... state) {
+  private RunResult start(ByteArrayOutputStream output, List<String> options, String... state) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     // Set the context class loader, because Kafka uses it to load the classes named in its config.
@@ -294,7 +295,7 @@ final class ProvisionCases {
               options.stream(), Stream.of(arguments(nodes.address(0), state)))
           .toArray(String[]::new);
       Object exit = program.invoke(null, arguments, out);
-      return new Ended((int) exit, output.toString(StandardCharsets.UTF_8));
+      return new RunResult((int) exit, output.toString(StandardCharsets.UTF_8));
     } catch (ReflectiveOperationException | IOException e) {
       throw new IllegalStateException(output.toString(StandardCharsets.UTF_8), e);
     } finally {

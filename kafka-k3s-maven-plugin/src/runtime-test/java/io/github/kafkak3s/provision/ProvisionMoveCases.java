@@ -84,7 +84,7 @@ final class ProvisionMoveCases {
             dynamicTest("cancels the copies of a reverted drain", cases::cancelsRevertedDrain),
             dynamicTest("keeps a draining broker empty", cases::keepsDrainingBrokerEmpty),
             dynamicTest("refills a broker after its drain is reverted", cases::refillsAfterRevert),
-            dynamicTest("lowers and raises a replication factor", cases::changesFactor),
+            dynamicTest("lowers and raises a replication factor", cases::changesReplicationFactor),
             dynamicTest("reports a broker that was removed too early", cases::reportsEarlyRemoval),
             dynamicTest("unregisters a drained and removed broker", cases::unregistersBroker))
         .onClose(cases::close);
@@ -204,7 +204,7 @@ final class ProvisionMoveCases {
     assertNoThrottlesOrMarks();
   }
 
-  private void changesFactor() throws Exception {
+  private void changesReplicationFactor() throws Exception {
     String lower = "topic orders partitions=4 replicas=2";
     String refused = start(lower, CACHE).awaitExit(2);
     assertTrue(refused.contains("Topic orders has the replication factor 3, but 2 is"), refused);

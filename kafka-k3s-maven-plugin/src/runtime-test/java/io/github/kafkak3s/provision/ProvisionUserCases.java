@@ -421,7 +421,8 @@ final class ProvisionUserCases {
       List<String> changes = provision(bundle, other);
       assertTrue(changes.contains("allow User:CN=shop write topic orders"), changes::toString);
       assertEquals(List.of(), provision(bundle, other));
-      UserClient shop = UserClient.of(other.users().orElseThrow().resolve("shop.properties"));
+      UserClient shop =
+          UserClient.of(other.userConfigDirectory().orElseThrow().resolve("shop.properties"));
       assertEquals("TopicAuthorizationException", shop.write("payments", "one"));
     }
   }

@@ -66,7 +66,7 @@ final class Ledger {
   Map<String, String> read() {
     Map<String, String> entries = new HashMap<>();
     try (Consumer<String, String> consumer = new KafkaConsumer<>(
-        settings.client(), new StringDeserializer(), new StringDeserializer())) {
+        settings.clientConfig(), new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(List.of(PARTITION));
       consumer.seekToBeginning(List.of(PARTITION));
       long end = consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
@@ -78,7 +78,7 @@ final class Ledger {
   }
 
   void write(Map<String, String> entries) throws ExecutionException, InterruptedException {
-    Map<String, Object> config = settings.client();
+    Map<String, Object> config = settings.clientConfig();
     // Disable idempotence: a duplicate ledger entry is harmless, and waiting for a producer id is
     // slow on a new cluster.
     config.put("enable.idempotence", "false");

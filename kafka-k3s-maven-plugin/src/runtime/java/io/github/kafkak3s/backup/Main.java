@@ -24,9 +24,9 @@ import org.apache.kafka.common.KafkaException;
  * broker, and removes temporary files whether a run succeeds or fails.
  */
 public final class Main {
-  private static final int SUCCESS = 0;
-  private static final int RETRY = 1;
-  private static final int NEEDS_USER = 2;
+  private static final int EXIT_SUCCESS = 0;
+  private static final int EXIT_RETRIABLE = 1;
+  private static final int EXIT_PERMANENT_FAILURE = 2;
 
   /**
    * The time allowed for cleanup on shutdown. It must be shorter than the pod's termination grace
@@ -64,7 +64,7 @@ public final class Main {
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     CountDownLatch finished = new CountDownLatch(1);
     interruptOnShutdown(Thread.currentThread(), finished);
-    int exitCode = RETRY;
+    int exitCode = EXIT_RETRIABLE;
     try {
       exitCode = run(arguments);
     } catch (IOException | InterruptedException e) {
@@ -98,7 +98,7 @@ public final class Main {
     Restic restic = new Restic(settings, List.of());
     System.out.println(
         restic.repositoryExists() ? restic.pruneAndCheck() : "There is no repository yet.");
-    return SUCCESS;
+    return EXIT_SUCCESS;
   }
 
   private int runExclusively() throws IOException, InterruptedException {
@@ -114,11 +114,11 @@ public final class Main {
         cleanUp();
         execute(report);
         report.markSucceeded("The " + command + " is complete.");
-        return SUCCESS;
+        return EXIT_SUCCESS;
       } catch (IOException | ExecutionException | InterruptedException | KafkaException e) {
         Thread.interrupted(); // Clear the interrupt flag, which would abort writing the report.
         report.markFailed(describe(e));
-        return e instanceof BackupException ? NEEDS_USER : RETRY;
+        return e instanceof BackupException ? EXIT_PERMANENT_FAILURE : EXIT_RETRIABLE;
       } finally {
         cleanUp();
       }
@@ -136,7 +136,7 @@ public final class Main {
           + " backup.resources.limits.memory.");
     }
     report.markRunning("Starting the " + command + " on " + broker + ".");
-    Admin admin = Admin.create(settings.client());
+    Admin admin = Admin.create(settings.clientConfig());
     try {
       if (isBackup) {
         Files.createFile(attempt);

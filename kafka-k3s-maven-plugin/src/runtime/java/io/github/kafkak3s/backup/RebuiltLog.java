@@ -24,8 +24,8 @@ final class RebuiltLog {
    * deleted as soon as it has been rewritten, so only one segment's worth of extra disk space is
    * needed.
    */
-  static RebuiltLog build(Path saved, long endOffset, Path target) throws IOException {
-    List<Path> segments = Disk.list(saved);
+  static RebuiltLog build(Path sourceDirectory, long endOffset, Path target) throws IOException {
+    List<Path> segments = Disk.list(sourceDirectory);
     Transactions transactions = new Transactions();
     long reached = 0;
     for (Path segment : segments) {
@@ -37,7 +37,7 @@ final class RebuiltLog {
       }
     }
     if (reached < endOffset) {
-      throw new BackupException("The segments of partition " + saved.getFileName()
+      throw new BackupException("The segments of partition " + sourceDirectory.getFileName()
           + " end at offset " + reached + " instead of " + endOffset
           + ". Set restore.before to an earlier restore point.");
     }

@@ -56,7 +56,7 @@ final class ReplicaAssignment {
   }
 
   /** Fails if the new replicas would fill the disks of a broker. */
-  void requireRoom() throws BackupException, ExecutionException, InterruptedException {
+  void requireDiskSpace() throws BackupException, ExecutionException, InterruptedException {
     Map<Integer, Long> needed = new HashMap<>();
     replicas.forEach(
         (partition, ids) -> ids.forEach(id -> needed.merge(id, topic.bytes(partition), Long::sum)));

@@ -160,7 +160,7 @@ final class Restore {
   private void requireTopicWasNeverLost(TopicListing existing, RestoredTopic topic)
       throws BackupException {
     if (!settings.topicsToRestore().isEmpty()
-        || !existing.topicId().toString().equals(topic.saved().id())) {
+        || !existing.topicId().toString().equals(topic.backedUpTopic().id())) {
       throw new BackupException("A topic " + topic.name() + " exists, and a restore never"
           + " overwrites a topic. Delete it first, or set another name in restore.topics with"
           + " \"as\".");
@@ -179,7 +179,7 @@ final class Restore {
     for (Disk disk : disks) {
       Disk.deleteRecursively(disk.downloadsDirectory());
     }
-    new ReplicaAssignment(admin, topic, awaitBrokers()).requireRoom();
+    new ReplicaAssignment(admin, topic, awaitBrokers()).requireDiskSpace();
     Download download = new Download(topic, disks);
     report.markRunning("Downloading topic " + topic.name() + ".");
     download.run(restic);
@@ -188,7 +188,7 @@ final class Restore {
           topic.name(),
           download.logs(),
           config,
-          topic.saved().config(),
+          topic.backedUpTopic().config(),
           System.currentTimeMillis());
     }
     awaitStoppedConsumers(topic);

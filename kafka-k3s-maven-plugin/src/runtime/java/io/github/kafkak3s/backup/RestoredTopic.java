@@ -36,7 +36,7 @@ final class RestoredTopic {
     return name;
   }
 
-  Manifest.Topic saved() {
+  Manifest.Topic backedUpTopic() {
     return saved;
   }
 

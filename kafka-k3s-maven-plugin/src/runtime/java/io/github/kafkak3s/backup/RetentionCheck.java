@@ -7,7 +7,7 @@ import org.apache.kafka.clients.admin.Config;
 
 /** Refuses to restore records that Kafka's retention would delete within minutes. */
 final class RetentionCheck {
-  private static final String ALTERNATIVE =
+  private static final String ALTERNATIVE_HELP =
       ". To restore only the newer records, set restore.allowPartial: true.";
 
   private RetentionCheck() {}
@@ -39,7 +39,7 @@ final class RetentionCheck {
       long enough = Duration.ofDays(Duration.ofMillis(age).toDays() + 2).toMillis();
       throw new BackupException("Kafka would delete restored records at once, since they are older"
           + " than retention.ms=" + millis + ". Set retention.ms: " + enough + " in topics." + topic
-          + ".config of kafka.yaml" + ALTERNATIVE);
+          + ".config of kafka.yaml" + ALTERNATIVE_HELP);
     }
     String limit = config.get("retention.bytes").value();
     long bytes = Long.parseLong(limit);
@@ -51,7 +51,7 @@ final class RetentionCheck {
       long enough = logs.stream().mapToLong(RebuiltLog::bytes).max().orElse(0);
       throw new BackupException("Kafka would delete restored records at once, since they exceed"
           + " retention.bytes=" + limit + ". Set retention.bytes: " + enough + " or more in topics."
-          + topic + ".config of kafka.yaml" + ALTERNATIVE);
+          + topic + ".config of kafka.yaml" + ALTERNATIVE_HELP);
     }
   }
 }

@@ -30,7 +30,7 @@ final class Settings {
   }
 
   /** Returns a copy of the Kafka client config, which authenticates as a super user. */
-  Map<String, Object> client() {
+  Map<String, Object> clientConfig() {
     return new HashMap<>(client);
   }
 

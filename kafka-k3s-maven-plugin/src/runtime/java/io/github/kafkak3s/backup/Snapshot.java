@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** A restic snapshot: one backup of one broker. */
 final class Snapshot {
-  private static final Pattern START = Pattern.compile("\\{\\s*(?=\"time\"\\s*:)");
+  private static final Pattern SNAPSHOT_START = Pattern.compile("\\{\\s*(?=\"time\"\\s*:)");
 
   private final String id;
   private final Instant time;
@@ -33,7 +33,7 @@ final class Snapshot {
    */
   static List<Snapshot> parseAll(String json) {
     List<Snapshot> snapshots = new ArrayList<>();
-    START.splitAsStream(json).skip(1).forEach(object -> snapshots.add(parse(object)));
+    SNAPSHOT_START.splitAsStream(json).skip(1).forEach(object -> snapshots.add(parse(object)));
     snapshots.sort(Comparator.comparing((Snapshot snapshot) -> snapshot.time).reversed());
     return snapshots;
   }

@@ -17,7 +17,6 @@ import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
-import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -38,7 +37,7 @@ final class Answers {
    * The timeout for requests that may go to a broker that has just failed. It can be short, because
    * healthy brokers respond immediately.
    */
-  private static final int PATIENCE_MILLIS = 5_000;
+  private static final int SHORT_TIMEOUT_MILLIS = 5_000;
 
   /** Kafka returns every property of a topic, so one response for all could fill the heap. */
   private static final int TOPICS_PER_REQUEST = 200;
@@ -75,9 +74,7 @@ final class Answers {
     topics.forEach((name, topic) -> {
       if (options.containsKey(name)) {
         text.append("Topic: ").append(name);
-        text.append("\tConfigs: ")
-            .append(options.get(name))
-            .append('\n');
+        text.append("\tConfigs: ").append(options.get(name)).append('\n');
       }
       for (TopicPartitionInfo partition : topic.partitions()) {
         text.append("\tTopic: ").append(name);
@@ -106,11 +103,14 @@ final class Answers {
     for (int start = 0; start < topics.size(); start += TOPICS_PER_REQUEST) {
       Map<String, KafkaFuture<String>> results = new TreeMap<>();
       admin
-          .describeConfigs(topics.stream().skip(start).limit(TOPICS_PER_REQUEST)
+          .describeConfigs(topics.stream()
+              .skip(start)
+              .limit(TOPICS_PER_REQUEST)
               .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
               .collect(Collectors.toList()))
           .values()
-          .forEach((topic, config) -> results.put(topic.name(), config.thenApply(Answers::formatConfigOverrides)));
+          .forEach((topic, config) ->
+              results.put(topic.name(), config.thenApply(Answers::formatConfigOverrides)));
       overrides.putAll(resultsOfExistingTopics(results));
     }
     return overrides;
@@ -120,10 +120,10 @@ final class Answers {
    * Returns the result of each per-topic request, skipping topics that were deleted after they were
    * listed.
    */
-  private static <T> Map<String, T> resultsOfExistingTopics(Map<String, KafkaFuture<T>> answers)
+  private static <T> Map<String, T> resultsOfExistingTopics(Map<String, KafkaFuture<T>> futures)
       throws ExecutionException, InterruptedException {
     Map<String, T> existing = new TreeMap<>();
-    for (Map.Entry<String, KafkaFuture<T>> answer : answers.entrySet()) {
+    for (Map.Entry<String, KafkaFuture<T>> answer : futures.entrySet()) {
       try {
         existing.put(answer.getKey(), answer.getValue().get());
       } catch (ExecutionException e) {
@@ -187,7 +187,7 @@ final class Answers {
           broker,
           admin
               .describeConfigs(
-                  List.of(resource), new DescribeConfigsOptions().timeoutMs(PATIENCE_MILLIS))
+                  List.of(resource), new DescribeConfigsOptions().timeoutMs(SHORT_TIMEOUT_MILLIS))
               .values()
               .get(resource));
     }
@@ -257,7 +257,7 @@ final class Answers {
     List<Integer> ids =
         admin.describeCluster().nodes().get().stream().map(Node::id).collect(Collectors.toList());
     Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin
-        .describeLogDirs(ids, new DescribeLogDirsOptions().timeoutMs(PATIENCE_MILLIS))
+        .describeLogDirs(ids, new DescribeLogDirsOptions().timeoutMs(SHORT_TIMEOUT_MILLIS))
         .descriptions();
     StringJoiner brokers = new StringJoiner(",", "{\"brokers\":[", "]}\n");
     for (int id : ids) {

@@ -26,12 +26,12 @@ public final class Inspect {
   private static final long MAX_SECONDS = 40;
 
   /** The exit code if the caller has disconnected. */
-  private static final int ABANDONED = 3;
+  private static final int EXIT_CALLER_DISCONNECTED = 3;
 
-  private static final int TOO_LATE = 4;
+  private static final int EXIT_TIMEOUT = 4;
 
   /** A host name that resolves in every Kubernetes cluster. */
-  private static final String NAME = "kubernetes.default.svc";
+  private static final String API_SERVER_HOST = "kubernetes.default.svc";
 
   private Inspect() {}
 
@@ -60,12 +60,12 @@ public final class Inspect {
           }
           return "";
         })
-        .whenComplete((end, error) -> Runtime.getRuntime().halt(ABANDONED));
+        .whenComplete((end, error) -> Runtime.getRuntime().halt(EXIT_CALLER_DISCONNECTED));
     start(() -> {
           TimeUnit.SECONDS.sleep(MAX_SECONDS);
           return "";
         })
-        .whenComplete((end, error) -> Runtime.getRuntime().halt(TOO_LATE));
+        .whenComplete((end, error) -> Runtime.getRuntime().halt(EXIT_TIMEOUT));
     // Discard standard error, because Kafka's client would log every failed connection attempt
     // there.
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
@@ -77,7 +77,7 @@ public final class Inspect {
   /** Prints the state of the cluster without exiting the JVM. */
   public static void print(Properties client, PrintStream out) {
     CompletableFuture<String> names = start(() -> {
-      InetAddress.getByName(NAME);
+      InetAddress.getByName(API_SERVER_HOST);
       return "Host names resolve.\n";
     });
     try (Admin admin = Admin.create(client)) {

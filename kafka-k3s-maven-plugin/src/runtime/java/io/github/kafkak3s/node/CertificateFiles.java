@@ -31,7 +31,7 @@ final class CertificateFiles {
    * The watchers, one per certificate directory. Kafka creates an SSL engine factory for each
    * listener and client, and all factories must share the last valid certificate.
    */
-  private static final Map<Path, CertificateFiles> ALL = new ConcurrentHashMap<>();
+  private static final Map<Path, CertificateFiles> WATCHERS = new ConcurrentHashMap<>();
 
   private final Path directory;
   private final Map<String, ?> options;
@@ -55,11 +55,12 @@ final class CertificateFiles {
 
   /** Returns the watcher for the keystore directory in a listener's config. */
   static CertificateFiles of(Map<String, ?> options) {
-    return ALL.computeIfAbsent(Path.of((String) options.get(PemCertificate.KEYS)), directory -> {
-      CertificateFiles files = new CertificateFiles(directory, options);
-      files.watch();
-      return files;
-    });
+    return WATCHERS.computeIfAbsent(
+        Path.of((String) options.get(PemCertificate.KEYSTORE_LOCATION)), directory -> {
+          CertificateFiles files = new CertificateFiles(directory, options);
+          files.watch();
+          return files;
+        });
   }
 
   /**
@@ -114,7 +115,7 @@ final class CertificateFiles {
     return List.of(
         read(directory.resolve("tls.crt")),
         read(directory.resolve("tls.key")),
-        read(Path.of((String) options.get(PemCertificate.TRUST))));
+        read(Path.of((String) options.get(PemCertificate.TRUSTSTORE_LOCATION))));
   }
 
   private static String read(Path file) throws IOException {

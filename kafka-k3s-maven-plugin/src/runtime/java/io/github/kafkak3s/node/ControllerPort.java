@@ -46,23 +46,23 @@ final class ControllerPort {
   /**
    * Creates a handshake endpoint.
    *
-   * @param others the addresses of the other controllers, keyed by pod name
+   * @param peerAddresses the addresses of the other controllers, keyed by pod name
    */
-  ControllerPort(Map<String, String> others) {
-    this.others = others;
+  ControllerPort(Map<String, String> peerAddresses) {
+    this.others = peerAddresses;
   }
 
   /**
    * Starts answering handshakes in the background, with a new process id.
    *
-   * @param bound the bind address, such as {@code :9093}
+   * @param bindAddress the bind address, such as {@code :9093}
    * @param address the address at which the other controllers reach this controller
    */
-  void open(String bound, String address, Supplier<Disk> disk) throws IOException {
+  void open(String bindAddress, String address, Supplier<Disk> disk) throws IOException {
     String process = UUID.randomUUID().toString();
-    String host = host(bound);
-    ServerSocket server =
-        new ServerSocket(port(bound), 50, host.isEmpty() ? null : InetAddress.getByName(host));
+    String host = host(bindAddress);
+    ServerSocket server = new ServerSocket(
+        port(bindAddress), 50, host.isEmpty() ? null : InetAddress.getByName(host));
     threads.execute(() -> {
       while (true) {
         try {

@@ -117,43 +117,44 @@ public final class EmptyDisk {
    * node would elect itself. That node also needs a {@link VoterIdentity}, unless no other
    * controller has metadata.
    */
-  private boolean isPermitted(Map<String, Answer> now) throws IOException {
+  private boolean isPermitted(Map<String, Answer> answers) throws IOException {
     return permission.exists()
         && (!file.isScaledUp()
             || permission.identity().isPresent()
             || permission.hasReason(Reason.NEW_CLUSTER)
-            || now.values().stream().allMatch(Answer::isUnformatted));
+            || answers.values().stream().allMatch(Answer::isUnformatted));
   }
 
-  private void tryRejoin(List<String> running, Map<String, Answer> now) throws IOException {
-    RejoinCheck check = quorum.check(running);
+  private void tryRejoin(List<String> runningAddresses, Map<String, Answer> answers)
+      throws IOException {
+    RejoinCheck check = quorum.check(runningAddresses);
     if (check.outcome() == RejoinCheck.Outcome.SAFE) {
       grantFormatPermission(Reason.QUORUM_CAUGHT_UP, quorum.identity());
     } else if (file.isScaledUp() && permission.isBlank()) {
       grantFormatPermission(
-          Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(running.get(0))));
+          Reason.ADMINISTRATOR, Optional.of(quorum.identityWithoutLeader(runningAddresses.get(0))));
     } else {
-      log("has an empty disk, and waits until " + check.awaited(), now);
+      log("has an empty disk, and waits until " + check.pendingCondition(), answers);
     }
   }
 
-  private void tryNewCluster(Map<String, Answer> before, Map<String, Answer> now)
-      throws IOException {
+  private void tryNewCluster(
+      Map<String, Answer> previousAnswers, Map<String, Answer> currentAnswers) throws IOException {
     boolean mayBootstrap = Files.readAllLines(policy).contains("bootstrap=true");
-    switch (NewClusterCheck.of(diskState(), mayBootstrap, before, now)) {
+    switch (NewClusterCheck.of(diskState(), mayBootstrap, previousAnswers, currentAnswers)) {
       case SAFE:
         grantFormatPermission(Reason.NEW_CLUSTER, Optional.empty());
         break;
       case CONTROLLER_MAY_HAVE_METADATA:
-        log("has an empty disk, and waits until all controllers answer", now);
+        log("has an empty disk, and waits until all controllers answer", currentAnswers);
         break;
       case RECORDS_EXIST:
-        log("cannot form a new cluster: disks hold records of a lost one", now);
+        log("cannot form a new cluster: disks hold records of a lost one", currentAnswers);
         break;
       case BOOTSTRAP_DISABLED:
         log(
             "cannot form a new cluster: all controllers have empty disks, but bootstrap is false",
-            now);
+            currentAnswers);
         break;
       case UNCONFIRMED:
         break;

@@ -28,16 +28,19 @@ enum NewClusterCheck {
    * same processes report unformatted disks in both rounds, all disks were unformatted at the same
    * moment between the rounds.
    *
-   * @param own the state of this controller's disks
+   * @param localDisk the state of this controller's disks
    * @param previous the other controllers' answers in the first round, keyed by pod name
    * @param current their answers in the second round
    */
   static NewClusterCheck of(
-      Disk own, boolean mayBootstrap, Map<String, Answer> previous, Map<String, Answer> current) {
+      Disk localDisk,
+      boolean mayBootstrap,
+      Map<String, Answer> previous,
+      Map<String, Answer> current) {
     if (!current.values().stream().allMatch(Answer::isUnformatted)) {
       return CONTROLLER_MAY_HAVE_METADATA;
     }
-    if (own == Disk.LOST
+    if (localDisk == Disk.LOST
         || current.values().stream().anyMatch(answer -> answer.disk() == Disk.LOST)) {
       return RECORDS_EXIST;
     }

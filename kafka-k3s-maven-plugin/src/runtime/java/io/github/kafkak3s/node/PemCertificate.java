@@ -23,11 +23,11 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
  * A certificate chain with its private key and the trusted CAs, parsed by Kafka's own PEM reader.
  */
 final class PemCertificate {
-  static final String KEYS = "ssl.keystore.location";
-  static final String TRUST = "ssl.truststore.location";
+  static final String KEYSTORE_LOCATION = "ssl.keystore.location";
+  static final String TRUSTSTORE_LOCATION = "ssl.truststore.location";
 
   /** The config properties that contain the host names of Kafka nodes. */
-  private static final List<String> HOSTS = List.of(
+  private static final List<String> HOST_PROPERTIES = List.of(
       "advertised.listeners", "controller.quorum.voters", "controller.quorum.bootstrap.servers");
 
   private final Map<String, Object> stores;
@@ -81,8 +81,8 @@ final class PemCertificate {
    */
   SslEngineFactory createEngineFactory(Map<String, ?> options) {
     Map<String, Object> all = new HashMap<>(options);
-    all.remove(KEYS);
-    all.remove(TRUST);
+    all.remove(KEYSTORE_LOCATION);
+    all.remove(TRUSTSTORE_LOCATION);
     all.putAll(stores);
     SslEngineFactory engines = new DefaultSslEngineFactory();
     engines.configure(all);
@@ -94,7 +94,7 @@ final class PemCertificate {
    * Trust is checked only if the previous certificate was trusted, because an external listener may
    * use a different CA.
    */
-  void checkAsSuccessorOf(PemCertificate last, Map<String, ?> options)
+  void checkAsSuccessorOf(PemCertificate previous, Map<String, ?> options)
       throws GeneralSecurityException {
     rejectIf(!keyMatchesCertificate(), "tls.key is not the key of tls.crt");
     Instant start = chain[0].getNotBefore().toInstant();
@@ -102,15 +102,17 @@ final class PemCertificate {
     rejectIf(Instant.now().isBefore(start), "tls.crt is not valid before " + start);
     rejectIf(Instant.now().isAfter(end), "tls.crt expired on " + end);
     rejectIf(
-        trustError.isPresent() && last.trustError.isEmpty(),
+        trustError.isPresent() && previous.trustError.isEmpty(),
         "other nodes would reject tls.crt with this ca.crt (" + trustError.orElse("") + ")");
     List<String> superUsers = List.of(String.valueOf(options.get("super.users")).split(";"));
     rejectIf(
-        superUsers.contains(last.principalName()) && !superUsers.contains(principalName()),
-        "its principal is " + principalName() + ", but super.users has " + last.principalName());
-    for (String option : HOSTS) {
+        superUsers.contains(previous.principalName()) && !superUsers.contains(principalName()),
+        "its principal is " + principalName() + ", but super.users has "
+            + previous.principalName());
+    for (String option : HOST_PROPERTIES) {
       for (String host : String.valueOf(options.get(option)).split("[^\\w.-]+")) {
-        rejectIf(last.coversHost(host) && !coversHost(host), "tls.crt lacks the host name " + host);
+        rejectIf(
+            previous.coversHost(host) && !coversHost(host), "tls.crt lacks the host name " + host);
       }
     }
   }
@@ -119,12 +121,13 @@ final class PemCertificate {
    * Returns whether this certificate would be rejected by clients that trust only the CAs of the
    * previous certificate.
    */
-  boolean changesCaOf(PemCertificate last) {
-    return last.trustError.isEmpty() && trustError(chain, last.authorities).isPresent();
+  boolean changesCaOf(PemCertificate previous) {
+    return previous.trustError.isEmpty()
+        && trustError(chain, previous.authorities).isPresent();
   }
 
-  private static void rejectIf(boolean isWrong, String reason) throws GeneralSecurityException {
-    if (isWrong) {
+  private static void rejectIf(boolean condition, String reason) throws GeneralSecurityException {
+    if (condition) {
       throw new GeneralSecurityException(reason);
     }
   }

@@ -78,7 +78,7 @@ final class RejoinCheck {
    * Returns the condition that the controller is still waiting for, as a phrase that completes the
    * log message "waits until …".
    */
-  String awaited() {
+  String pendingCondition() {
     return awaited;
   }
 }

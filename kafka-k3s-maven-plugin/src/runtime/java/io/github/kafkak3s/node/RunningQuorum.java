@@ -48,11 +48,11 @@ final class RunningQuorum {
   /**
    * Queries the leader, and returns whether the disk may be formatted.
    *
-   * @param running the addresses of the running controllers
+   * @param runningAddresses the addresses of the running controllers
    */
-  RejoinCheck check(List<String> running) {
+  RejoinCheck check(List<String> runningAddresses) {
     String failure = "";
-    for (String address : running) {
+    for (String address : runningAddresses) {
       try {
         fetchQuorumState(address);
         return RejoinCheck.of(file.nodeId(), first, last);
@@ -107,11 +107,11 @@ final class RunningQuorum {
    * cannot be queried. The identity lists this node and a nonexistent second voter, so this node
    * cannot win an election. It learns the real voters from the next leader's log.
    */
-  VoterIdentity identityWithoutLeader(String running) throws IOException {
+  VoterIdentity identityWithoutLeader(String controllerAddress) throws IOException {
     return new VoterIdentity(
-        fetchClusterId(running),
+        fetchClusterId(controllerAddress),
         formatVoter(file.nodeId(), file.address(), Uuid.randomUuid()) + ","
-            + formatVoter(Integer.MAX_VALUE, running, Uuid.randomUuid()));
+            + formatVoter(Integer.MAX_VALUE, controllerAddress, Uuid.randomUuid()));
   }
 
   private static String formatVoter(int id, String address, Uuid directory) {

@@ -22,8 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Prevents the provisioner from recreating a missing topic as an empty topic if it can be restored
- * from a backup. This class reads the backup ledger, a topic whose format is defined by the {@code
- * Ledger} class in {@code backup.jar}.
+ * from a backup. This class reads the backup ledger, a topic whose format is defined by the
+ * {@code Ledger} class in {@code backup.jar}.
  */
 final class BackupGuard {
   private static final TopicPartition LEDGER = new TopicPartition("__kafka_k3s_backup", 0);

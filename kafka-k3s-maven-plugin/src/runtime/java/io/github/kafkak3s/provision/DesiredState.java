@@ -45,8 +45,8 @@ final class DesiredState {
     /**
      * Returns the token at a zero-based index, or the given default if the line has too few tokens.
      */
-    String token(int index, String missing) {
-      return index < tokens.length ? tokens[index] : missing;
+    String token(int index, String defaultValue) {
+      return index < tokens.length ? tokens[index] : defaultValue;
     }
 
     /** Returns a new sorted map of the {@code name=value} tokens after the item's name. */

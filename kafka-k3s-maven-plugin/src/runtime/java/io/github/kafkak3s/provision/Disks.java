@@ -31,7 +31,7 @@ final class Disks {
         if (disk.error() == null) {
           disk.replicaInfos().forEach((id, replica) -> sizes.merge(id, replica.size(), Math::max));
           long free = disk.usableBytes().orElse(Long.MAX_VALUE);
-          room.merge(broker, room(free, disk.totalBytes().orElse(0)), Math::min);
+          room.merge(broker, usableBytes(free, disk.totalBytes().orElse(0)), Math::min);
         }
       }
     });
@@ -43,11 +43,11 @@ final class Disks {
    * free space, and at least 10% of the disk must stay free, because below that the kubelet starts
    * to evict pods.
    */
-  static long room(long freeBytes, long totalBytes) {
+  static long usableBytes(long freeBytes, long totalBytes) {
     return Math.max(0, Math.min(freeBytes / 2, freeBytes - totalBytes / 10));
   }
 
-  long room(int broker) {
+  long usableBytes(int broker) {
     return room.getOrDefault(broker, 0L);
   }
 

@@ -1,8 +1,8 @@
 package io.github.kafkak3s.provision;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +90,8 @@ final class DynamicConfigs {
   void alter(ConfigResource resource, Map<String, String> overrides)
       throws ExecutionException, InterruptedException {
     List<AlterConfigOp> operations = new ArrayList<>();
-    overrides.forEach((name, value) -> operations.add(
-        new AlterConfigOp(new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET)));
+    overrides.forEach((name, value) -> operations.add(new AlterConfigOp(
+        new ConfigEntry(name, value), value == null ? OpType.DELETE : OpType.SET)));
     try {
       admin.incrementalAlterConfigs(Map.of(resource, operations)).all().get();
     } catch (ExecutionException e) {

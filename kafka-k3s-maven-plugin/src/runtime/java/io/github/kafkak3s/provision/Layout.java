@@ -98,10 +98,10 @@ final class Layout {
   }
 
   /** Returns whether a broker is in the same rack as any other broker in the list. */
-  boolean sharesRack(int broker, List<Integer> others) {
+  boolean sharesRack(int broker, List<Integer> brokerIds) {
     String rack = racks.get(broker);
     return rack != null
-        && others.stream().anyMatch(other -> other != broker && rack.equals(racks.get(other)));
+        && brokerIds.stream().anyMatch(other -> other != broker && rack.equals(racks.get(other)));
   }
 
   /** Returns the replica count of each broker that has replicas, including stopped brokers. */

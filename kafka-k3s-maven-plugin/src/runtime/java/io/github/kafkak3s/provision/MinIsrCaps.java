@@ -89,7 +89,10 @@ final class MinIsrCaps {
     Map<String, String> overrides = new HashMap<>();
     overrides.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     // Never overwrite a throttle list that the user or another tool has set.
-    if (!configs.overrides(List.of(resource)).get(resource).containsKey(Throttles.LEADER_REPLICAS)) {
+    if (!configs
+        .overrides(List.of(resource))
+        .get(resource)
+        .containsKey(Throttles.LEADER_REPLICAS)) {
       overrides.put(Throttles.LEADER_REPLICAS, SAVED_PREFIX + originals.get(topic));
       topicsWithSavedOriginal.add(topic);
     }

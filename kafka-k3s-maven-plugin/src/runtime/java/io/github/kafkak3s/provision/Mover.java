@@ -1,8 +1,8 @@
 package io.github.kafkak3s.provision;
 
-import java.util.HashSet;
 import io.github.kafkak3s.provision.Obstacle.Effect;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -123,9 +123,10 @@ final class Mover {
   private void adoptTopicConfigs(DynamicConfigs configs, Layout layout)
       throws ExecutionException, InterruptedException {
     if (!hasAdoptedTopicConfigs) {
-      Map<ConfigResource, Map<String, String>> overrides = configs.overrides(layout.partitions().stream()
-          .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
-          .collect(Collectors.toSet()));
+      Map<ConfigResource, Map<String, String>> overrides =
+          configs.overrides(layout.partitions().stream()
+              .map(partition -> DynamicConfigs.topicResource(partition.id().topic()))
+              .collect(Collectors.toSet()));
       throttles.adoptTopics(overrides);
       minIsrCaps.adopt(overrides);
       hasAdoptedTopicConfigs = true;

@@ -47,19 +47,19 @@ final class PermissionChanges {
   /**
    * Compares ACLs.
    *
-   * @param allowed lines such as {@code allow shop write topic orders*}, optionally followed by a
-   *     host address
-   * @param denied lines of the same form that start with {@code deny}
+   * @param allowRules lines such as {@code allow shop write topic orders*}, optionally followed by
+   *     a host address
+   * @param denyRules lines of the same form that start with {@code deny}
    */
-  void compare(List<Item> users, List<Item> allowed, List<Item> denied)
+  void compare(List<Item> users, List<Item> allowRules, List<Item> denyRules)
       throws ExecutionException, InterruptedException {
     Set<String> declared = new HashSet<>();
     users.forEach(user -> declared.add(principalPrefix + user.name()));
     Set<AclBinding> desired = new LinkedHashSet<>();
-    for (Item rule : allowed) {
+    for (Item rule : allowRules) {
       add(rule, AclPermissionType.ALLOW, desired);
     }
-    for (Item rule : denied) {
+    for (Item rule : denyRules) {
       add(rule, AclPermissionType.DENY, desired);
     }
     Collection<AclBinding> actual =

@@ -64,7 +64,8 @@ final class Plan {
   }
 
   boolean fits(Partition partition, int broker) {
-    return disks.size(partition) <= disks.room(broker) - incomingBytes.getOrDefault(broker, 0L);
+    return disks.size(partition)
+        <= disks.usableBytes(broker) - incomingBytes.getOrDefault(broker, 0L);
   }
 
   boolean isFull() {

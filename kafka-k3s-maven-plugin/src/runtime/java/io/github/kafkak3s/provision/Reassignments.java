@@ -1,6 +1,5 @@
 package io.github.kafkak3s.provision;
 
-import java.util.function.Predicate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -69,7 +69,8 @@ final class Reassignments {
    * Cancels reassignments that a later commit has made pointless: moves to a broker that must not
    * receive replicas, and moves away from a broker whose drain was reverted.
    */
-  void cancelObsolete(Admin admin, Layout layout, Predicate<Integer> mustNotReceive, Set<Integer> underfilled)
+  void cancelObsolete(
+      Admin admin, Layout layout, Predicate<Integer> mustNotReceive, Set<Integer> underfilled)
       throws ExecutionException, InterruptedException {
     for (Partition partition : layout.partitions()) {
       PartitionReassignment running = layout.reassignments().get(partition.id());

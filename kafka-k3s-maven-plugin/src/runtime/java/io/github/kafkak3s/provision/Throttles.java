@@ -48,7 +48,8 @@ final class Throttles {
    * Takes over the broker throttles that an interrupted mover has left behind, and updates them to
    * the currently configured rate.
    */
-  void adoptBrokers(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerOverrides)
+  void adoptBrokers(
+      DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerOverrides)
       throws ExecutionException, InterruptedException {
     for (Map.Entry<ConfigResource, Map<String, String>> broker : brokerOverrides.entrySet()) {
       Map<String, String> overrides = broker.getValue();
@@ -104,10 +105,10 @@ final class Throttles {
    * Removes the throttles. A stopped broker keeps its throttle rate setting, which has no effect
    * unless a topic lists throttled replicas.
    */
-  void remove(DynamicConfigs configs, Set<Integer> running)
+  void remove(DynamicConfigs configs, Set<Integer> runningBrokers)
       throws ExecutionException, InterruptedException {
     removeFromTopics(configs);
-    for (int id : running) {
+    for (int id : runningBrokers) {
       if (brokers.contains(DynamicConfigs.brokerResource(id))) {
         configs.delete(DynamicConfigs.brokerResource(id), RATE);
       }

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * share. The marker is a broker config override with Kafka's default value, so it has no effect.
  */
 final class UnderfilledBrokers {
-  private static final String MARK = "replica.alter.log.dirs.io.max.bytes.per.second";
+  private static final String MARKER_CONFIG = "replica.alter.log.dirs.io.max.bytes.per.second";
   private static final String UNLIMITED = Long.toString(Long.MAX_VALUE);
 
   private final PlacementGoals goals;
@@ -32,17 +32,17 @@ final class UnderfilledBrokers {
    * if the broker is draining, or was added and is nearly empty.
    */
   void update(
-      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> ofBrokers)
+      DynamicConfigs configs, Layout layout, Map<ConfigResource, Map<String, String>> brokerConfigs)
       throws ExecutionException, InterruptedException {
     for (int id : layout.brokers()) {
       if (seen.contains(id)) {
         continue;
       }
-      String value = ofBrokers.get(DynamicConfigs.brokerResource(id)).get(MARK);
+      String value = brokerConfigs.get(DynamicConfigs.brokerResource(id)).get(MARKER_CONFIG);
       boolean needsShare = goals.draining().contains(id)
           || (goals.added().contains(id) && isNearlyEmpty(id, layout));
       if (needsShare && value == null) {
-        configs.set(DynamicConfigs.brokerResource(id), MARK, UNLIMITED);
+        configs.set(DynamicConfigs.brokerResource(id), MARKER_CONFIG, UNLIMITED);
       }
       if ((needsShare || UNLIMITED.equals(value)) && !goals.isLeaving(id)) {
         underfilled.add(id);
@@ -66,15 +66,15 @@ final class UnderfilledBrokers {
   }
 
   /** Removes the markers from the running brokers once they have received their share. */
-  void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> ofBrokers)
+  void clear(DynamicConfigs configs, Map<ConfigResource, Map<String, String>> brokerConfigs)
       throws ExecutionException, InterruptedException {
     for (int id : underfilled) {
       ConfigResource broker = DynamicConfigs.brokerResource(id);
       // Delete the config only if it has the marker value, because any other value is a real limit
       // that the user has set.
-      if (ofBrokers.containsKey(broker)
-          && ofBrokers.get(broker).getOrDefault(MARK, UNLIMITED).equals(UNLIMITED)) {
-        configs.delete(broker, MARK);
+      if (brokerConfigs.containsKey(broker)
+          && brokerConfigs.get(broker).getOrDefault(MARKER_CONFIG, UNLIMITED).equals(UNLIMITED)) {
+        configs.delete(broker, MARKER_CONFIG);
       }
     }
     underfilled.clear();

@@ -104,19 +104,19 @@ final class UserChanges {
    * Sets all passwords in one request. The passwords reach each broker together, so checking one
    * password is enough to confirm propagation.
    */
-  private void setPasswords(Map<String, String> different, String[] servers) {
+  private void setPasswords(Map<String, String> changedPasswords, String[] servers) {
     List<UserScramCredentialAlteration> alterations = new ArrayList<>();
-    different.forEach((name, password) ->
+    changedPasswords.forEach((name, password) ->
         alterations.add(new UserScramCredentialUpsertion(name, SCRAM, password)));
-    String last = new ArrayList<>(different.keySet()).get(different.size() - 1);
+    String last = new ArrayList<>(changedPasswords.keySet()).get(changedPasswords.size() - 1);
     changes.add(
         Changes.Stage.PASSWORDS,
-        (different.size() == 1 ? "set the password of user " : "set the passwords of users ")
-            + String.join(", ", different.keySet()),
+        (changedPasswords.size() == 1 ? "set the password of user " : "set the passwords of users ")
+            + String.join(", ", changedPasswords.keySet()),
         () -> admin.alterUserScramCredentials(alterations).all(),
         () -> {
           for (String server : servers) {
-            if (!authenticates(last, different.get(last), server)) {
+            if (!authenticates(last, changedPasswords.get(last), server)) {
               return false;
             }
           }

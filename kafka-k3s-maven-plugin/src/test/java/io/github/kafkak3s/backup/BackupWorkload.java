@@ -25,9 +25,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A client that writes or reads the topics of the backup tests, and prints each record for {@link
- * RestoreAudit}. It compiles to a single class file, so that it can be mounted into a pod from a
- * ConfigMap.
+ * A client that writes or reads the topics of the backup tests, and prints each record for
+ * {@link RestoreAudit}. It compiles to a single class file, so that it can be mounted into a pod
+ * from a ConfigMap.
  */
 public final class BackupWorkload {
   /** The topic that is written with compression and without transactions. */

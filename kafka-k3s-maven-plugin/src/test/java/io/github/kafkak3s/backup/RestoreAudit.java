@@ -13,32 +13,34 @@ import java.util.stream.Collectors;
  * Compares the output of {@link BackupWorkload} before a backup and after a restore.
  *
  * @param acknowledged the number of records that were acknowledged before the backup started
- * @param equal the number of acknowledged records read back with the same offset, key and value
+ * @param matchingRecords the number of acknowledged records read back with the same offset, key and
+ *     value
  * @param superseded the number of acknowledged records that compaction replaced with a newer record
  * @param aborted the number of records in aborted and open transactions before the backup
  * @param abortedVisible the number of records from aborted and open transactions that were read
  *     back
  * @param positions the number of partitions in which the group had committed an offset
- * @param equalPositions the number of partitions whose committed offset and metadata were restored
+ * @param matchingPositions the number of partitions whose committed offset and metadata were
+ *     restored
  */
 public record RestoreAudit(
     long acknowledged,
-    long equal,
+    long matchingRecords,
     long superseded,
     long aborted,
     long abortedVisible,
     long positions,
-    long equalPositions) {
+    long matchingPositions) {
 
   /**
    * Audits the given topics by comparing the writer's output from before the backup with the
    * reader's output from after the restore.
    */
-  public static RestoreAudit of(String written, String read, List<String> topics) {
+  public static RestoreAudit of(String writerOutput, String readerOutput, List<String> topics) {
     // Drop an incomplete last line, because the writer may have been in the middle of printing it.
-    String complete = written.substring(0, written.lastIndexOf('\n') + 1);
+    String complete = writerOutput.substring(0, writerOutput.lastIndexOf('\n') + 1);
     Set<List<String>> acknowledged = parseLines(complete, "acked", topics);
-    Set<List<String>> records = parseLines(read, "read", topics);
+    Set<List<String>> records = parseLines(readerOutput, "read", topics);
     Map<List<String>, Long> newestOffsets = new HashMap<>();
     records.forEach(record -> newestOffsets.merge(key(record), offset(record), Math::max));
     Set<List<String>> positions = parseLines(complete, "position", topics);
@@ -53,7 +55,7 @@ public record RestoreAudit(
         parseLines(complete, "aborted", topics).size(),
         records.stream().filter(record -> record.get(4).startsWith("aborted")).count(),
         positions.size(),
-        parseLines(read, "position", topics).stream()
+        parseLines(readerOutput, "position", topics).stream()
             .filter(positions::contains)
             .count());
   }
@@ -80,13 +82,13 @@ public record RestoreAudit(
   }
 
   public long lostRecordCount() {
-    return acknowledged - equal - superseded;
+    return acknowledged - matchingRecords - superseded;
   }
 
   public void assertNothingLost() {
     assertTrue(acknowledged > 0 && positions > 0, this::toString);
     assertEquals(0, lostRecordCount(), this::toString);
     assertEquals(0, abortedVisible, this::toString);
-    assertEquals(positions, equalPositions, this::toString);
+    assertEquals(positions, matchingPositions, this::toString);
   }
 }

@@ -30,15 +30,15 @@ class DiskDemandTest {
       {log.retention.bytes: 1073741824} | {a: {partitions: 4}, b: {partitions: 4}} | KK6002 warning | 16384
       {} | {a: {config: {retention.bytes: -1}}} | KK6002 warning | no size limit
       """)
-  void reportsTotalWhenRetentionExceedsDisk(String config, String topics, String rule, String words)
-      throws IOException {
+  void reportsTotalWhenRetentionExceedsDisk(
+      String config, String topics, String rule, String expectedMessage) throws IOException {
     List<Finding> found = findings(config, topics);
     assertEquals(
         List.of(rule),
         found.stream()
             .map(each -> each.rule().id() + " " + each.severity().label())
             .toList());
-    assertTrue(found.get(0).message().contains(words), found.get(0).message());
+    assertTrue(found.get(0).message().contains(expectedMessage), found.get(0).message());
   }
 
   @Test

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Compares compiled bundles with golden files byte for byte. The {@code smallest} case stores its
- * full output in deploy/. Each other case stores a deploy.patch against the output of {@code
- * smallest} or of an earlier case. The patches treat each ConfigMap entry as a separate file.
+ * full output in deploy/. Each other case stores a deploy.patch against the output of
+ * {@code smallest} or of an earlier case. The patches treat each ConfigMap entry as a separate
+ * file.
  */
 class GoldenBundlesTest {
   private static final String SMALLEST = "smallest";

@@ -31,9 +31,9 @@ class PatchedVariablesTest {
         "{name: KAFKA_OPTS, valueFrom: {secretKeyRef: {name: a, key: b}}} | -Dzone=a $(KAFKA_OPTS)",
         "{name: CLASSPATH, value: /plugins/*} | CLASSPATH=/etc/kafka-k3s/node.jar:$(CLASSPATH)"
       })
-  void appendsListVariableToCommand(String variable, String end) throws IOException {
+  void appendsListVariableToCommand(String variable, String expectedSuffix) throws IOException {
     String set = statefulSet("containers", variable);
-    assertTrue(set.contains(end + "\n"), set);
+    assertTrue(set.contains(expectedSuffix + "\n"), set);
     assertEquals(List.of(), findings.sorted());
   }
 

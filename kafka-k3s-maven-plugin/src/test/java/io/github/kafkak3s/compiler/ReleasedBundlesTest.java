@@ -53,17 +53,17 @@ class ReleasedBundlesTest {
   private static final String NOTES = "notes.txt";
 
   /** The name of the test case that has the first version of the admission policy. */
-  private static final String POLICY = "admission-policy";
+  private static final String ADMISSION_POLICY_CASE = "admission-policy";
 
   /**
    * The name of the test case in which a patch sets a variable that the container's command also
    * sets.
    */
-  private static final String PATCHED = "patched-variable";
+  private static final String PATCHED_VARIABLE_CASE = "patched-variable";
 
   private static final String END_TO_END = "end-to-end";
 
-  private static final String REPLACED =
+  private static final String OVERRIDDEN_VARIABLE_MESSAGE =
       "the variable KAFKA_OPTS has no effect: the command of the container kafka replaces it";
 
   private static final String ANNOTATION = "    kafka-k3s/defaults: \"";
@@ -74,12 +74,12 @@ class ReleasedBundlesTest {
   private Path project;
 
   /** A bundle as a released plugin generated it: one test case at one defaults version. */
-  private record Released(String name, Defaults.Level level) {
-    static Stream<Released> all() throws IOException {
+  private record ReleasedBundle(String name, Defaults.Level level) {
+    static Stream<ReleasedBundle> all() throws IOException {
       return CaseFiles.cases("released").stream()
           .map(directory -> directory.getFileName().toString())
           .flatMap(name -> Stream.of(Defaults.Level.values())
-              .map(level -> new Released(name, level))
+              .map(level -> new ReleasedBundle(name, level))
               .filter(each -> Files.exists(each.checksums()) || each.isStoredInFull()));
     }
 
@@ -97,8 +97,8 @@ class ReleasedBundlesTest {
      */
     private boolean isStoredInFull() {
       Defaults.Level whole = switch (name) {
-        case POLICY -> Defaults.Level.IN_SYNC_READINESS;
-        case PATCHED, "drill" -> Defaults.Level.READINESS_AGENT;
+        case ADMISSION_POLICY_CASE -> Defaults.Level.IN_SYNC_READINESS;
+        case PATCHED_VARIABLE_CASE, "drill" -> Defaults.Level.READINESS_AGENT;
         case END_TO_END -> Defaults.Level.CERTIFICATE_RELOAD;
         default -> Defaults.Level.INITIAL;
       };
@@ -112,7 +112,7 @@ class ReleasedBundlesTest {
 
   @TestFactory
   Stream<DynamicTest> pluginUpgradeLeavesBundlesUnchanged() throws IOException {
-    return Released.all()
+    return ReleasedBundle.all()
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = copy(each, copy);
@@ -129,7 +129,7 @@ class ReleasedBundlesTest {
    */
   @TestFactory
   Stream<DynamicTest> generateAdoptsDefaultsThatNeedNoRestart() throws IOException {
-    return Released.all()
+    return ReleasedBundle.all()
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
           SortedMap<String, String> released = copy(each, copy);
@@ -151,7 +151,7 @@ class ReleasedBundlesTest {
 
   @TestFactory
   Stream<DynamicTest> fullRestartAdoptsNewestDefaults() throws IOException {
-    return Released.all()
+    return ReleasedBundle.all()
         .filter(each -> each.level() != Defaults.Level.newest())
         .map(each -> each.test(() -> {
           Path copy = project.resolve(each.name() + each.level());
@@ -260,7 +260,7 @@ class ReleasedBundlesTest {
   @Test
   void topicChangeUpgradesProvisionerWithoutRestart() throws IOException {
     SortedMap<String, String> before =
-        copy(new Released("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
+        copy(new ReleasedBundle("topics-and-users", Defaults.Level.SAFER_STARTUP), project);
     edit(project, text -> text.replace("partitions: 12", "partitions: 24"));
     String deletion = Transitions.compare(
             readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings())
@@ -285,7 +285,8 @@ class ReleasedBundlesTest {
         readCommittedBundles(project), compilation(project).bundles(), Set.of(), new Findings());
     assertTrue(
         later.steps().get("orders").stream()
-            .anyMatch(step -> step.what().contains("delete job -l kafka-k3s/cluster=orders")),
+            .anyMatch(
+                step -> step.instruction().contains("delete job -l kafka-k3s/cluster=orders")),
         later.steps()::toString);
   }
 
@@ -296,7 +297,7 @@ class ReleasedBundlesTest {
   @Test
   void statefulSetChangeUpgradesAdmissionPolicy() throws IOException {
     SortedMap<String, String> before =
-        copy(new Released(POLICY, Defaults.Level.IN_SYNC_READINESS), project);
+        copy(new ReleasedBundle(ADMISSION_POLICY_CASE, Defaults.Level.IN_SYNC_READINESS), project);
     String policy = "kafka/kafka-validatingadmissionpolicy.yaml";
     assertFalse(before.get(policy).contains("finalizers"));
     edit(
@@ -330,8 +331,8 @@ class ReleasedBundlesTest {
 
   @Test
   void reportsPatchedVariableOnlyWithOlderDefaults() throws IOException {
-    copy(new Released(PATCHED, Defaults.Level.READINESS_AGENT), project);
-    assertEquals(List.of(REPLACED), messages(project));
+    copy(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
+    assertEquals(List.of(OVERRIDDEN_VARIABLE_MESSAGE), messages(project));
     edit(project, text -> text.replaceFirst("(?m)^spec:\n", "spec:\n  restart: again\n"));
     assertEquals(List.of(), messages(project));
     String set = compile(project).get("kafka/kafka-statefulset.yaml");
@@ -344,7 +345,7 @@ class ReleasedBundlesTest {
    */
   @Test
   void keepsDefaultsWhenPatchReplacesFormatScript() throws IOException {
-    copy(new Released(PATCHED, Defaults.Level.READINESS_AGENT), project);
+    copy(new ReleasedBundle(PATCHED_VARIABLE_CASE, Defaults.Level.READINESS_AGENT), project);
     String patch = """
             - target: {kind: ConfigMap, name: kafka-config}
               patch: [{op: replace, path: /data/format.sh, value: "true"}]
@@ -360,7 +361,8 @@ class ReleasedBundlesTest {
   @ValueSource(
       strings = {"kafka/kafka-configmap.yaml", "kafka/kafka-provision-program-configmap.yaml"})
   void modifiedJarIsNotKept(String file) throws IOException {
-    String released = copy(new Released(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
+    String released = copy(
+            new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
         .get(file);
     for (String damage : List.of(".jar: UEsE", ".jar: !!", ".jar: ")) {
       Files.writeString(project.resolve("deploy/" + file), released.replace(".jar: UEsD", damage));
@@ -377,7 +379,8 @@ class ReleasedBundlesTest {
   @Test
   void releasedJarOfOlderLevelIsNotKept() throws IOException {
     String file = "kafka/kafka-configmap.yaml";
-    String released = copy(new Released(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
+    String released = copy(
+            new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project)
         .get(file);
     Files.writeString(
         project.resolve("deploy/" + file),
@@ -390,7 +393,7 @@ class ReleasedBundlesTest {
   @Test
   void topicChangeReplacesOnlyTheReleasedProvisioner() throws IOException {
     SortedMap<String, String> before =
-        copy(new Released(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project);
+        copy(new ReleasedBundle(END_TO_END, Defaults.Level.CERTIFICATE_RELOAD), project);
     edit(project, text -> text.replace("partitions: 3", "partitions: 6"));
     SortedMap<String, String> after = compile(project);
     after.remove(NOTES);
@@ -407,7 +410,7 @@ class ReleasedBundlesTest {
 
   @Test
   void levelSixReachesNewestLevelInTwoRestarts() throws IOException {
-    copy(new Released("drill", Defaults.Level.READINESS_AGENT), project);
+    copy(new ReleasedBundle("drill", Defaults.Level.READINESS_AGENT), project);
     edit(project, text -> text + "  restart: first\n");
     SortedMap<String, String> first = compile(project);
     assertTrue(
@@ -444,14 +447,14 @@ class ReleasedBundlesTest {
   }
 
   private SortedMap<String, String> copy(String name) throws IOException {
-    return copy(new Released(name, Defaults.Level.INITIAL), project);
+    return copy(new ReleasedBundle(name, Defaults.Level.INITIAL), project);
   }
 
   /**
    * Writes a project with the bundle that the released plugin generated, and returns the files in
    * its deploy/ directory.
    */
-  private static SortedMap<String, String> copy(Released released, Path directory)
+  private static SortedMap<String, String> copy(ReleasedBundle released, Path directory)
       throws IOException {
     CaseFiles.replace(directory, CaseFiles.readFiles(released.directory()));
     if (Files.exists(released.checksums())) {
@@ -528,7 +531,7 @@ class ReleasedBundlesTest {
     assertEquals(
         List.of(),
         findings.sorted().stream()
-            .filter(each -> !each.message().equals(REPLACED))
+            .filter(each -> !each.message().equals(OVERRIDDEN_VARIABLE_MESSAGE))
             .toList());
     return compilation.orElseThrow();
   }

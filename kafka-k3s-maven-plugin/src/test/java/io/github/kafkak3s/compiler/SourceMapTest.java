@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that generated values map to the kafka.yaml line that the user would edit. */
 class SourceMapTest {
-  private static final String WRITTEN = """
+  private static final String FULL_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata:
@@ -65,7 +65,7 @@ class SourceMapTest {
               - {op: add, path: /spec/minReadySeconds, value: 9}
               - {op: add, path: /spec/template/spec/hostNetwork, value: true}
       """;
-  private static final String SMALL = """
+  private static final String MINIMAL_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: kafka}
@@ -84,15 +84,15 @@ class SourceMapTest {
 
   /** Returns the kafka.yaml text from a value's source location to the end of the line. */
   private static String sourceTextOf(
-      String text, String field, String about, SourceMap.Value value) {
-    Place place = new SourceMap(read(text)).of(field, about, value);
+      String text, String field, String property, SourceMap.Value value) {
+    Place place = new SourceMap(read(text)).of(field, property, value);
     String line = text.lines().toList().get(place.line() - 1);
     return line.substring(place.column() - 1);
   }
 
   @Test
   void mapsProvisionerValuesToPatchOrTopics() {
-    String text = SMALL + """
+    String text = MINIMAL_KAFKA_YAML + """
           topics: {orders: {}}
           patches:
             - target: {kind: Job, name: kafka-provision}
@@ -129,7 +129,7 @@ class SourceMapTest {
       """)
   void mapsProvisionerExporterAndCertificateValues(
       String kind, String name, String pointer, String line, String expected) {
-    String text = WRITTEN + """
+    String text = FULL_KAFKA_YAML + """
           tls: {certManager: {issuer: ca}}
           topics: {orders: {}}
           users: {web: {reads: [orders]}}
@@ -175,7 +175,7 @@ class SourceMapTest {
       """)
   void mapsStatefulSetValues(String pointer, String expected) {
     String found = sourceTextOf(
-        WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
+        FULL_KAFKA_YAML, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, ""));
     assertEquals(expected, found.substring(0, Math.min(expected.length(), found.length())));
   }
 
@@ -188,7 +188,7 @@ class SourceMapTest {
   void mapsCommandArguments(String text, String expected) {
     String pointer = "/spec/template/spec/containers/0/command/3";
     String found = sourceTextOf(
-        WRITTEN, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
+        FULL_KAFKA_YAML, "", "", new SourceMap.Value("StatefulSet", "shop-brokers", pointer, text));
     assertEquals(expected, found.substring(0, expected.length()));
   }
 
@@ -209,20 +209,23 @@ class SourceMapTest {
   void mapsKafkaProperties(String line, String expected) {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "shop-brokers-config", "/data/a.properties", line);
-    assertEquals(expected, sourceTextOf(WRITTEN, "", "", value).substring(0, expected.length()));
+    assertEquals(
+        expected, sourceTextOf(FULL_KAFKA_YAML, "", "", value).substring(0, expected.length()));
   }
 
   @Test
   void mapsOmittedPropertyToEnclosingSection() {
     SourceMap.Value value =
         new SourceMap.Value("ConfigMap", "kafka-config", "/data/a.properties", "process.roles=x");
-    assertEquals("kafka: {replicas: 3, storage: {size: 10Gi}}", sourceTextOf(SMALL, "", "", value));
-    assertEquals("spec:", sourceTextOf(SMALL, "", "log.retention.bytes", value));
+    assertEquals(
+        "kafka: {replicas: 3, storage: {size: 10Gi}}",
+        sourceTextOf(MINIMAL_KAFKA_YAML, "", "", value));
+    assertEquals("spec:", sourceTextOf(MINIMAL_KAFKA_YAML, "", "log.retention.bytes", value));
     SourceMap.Value of =
         new SourceMap.Value("ConfigMap", "shop-brokers-config", value.pointer(), "");
     assertEquals(
-        "log.segment.bytes: 134217728", sourceTextOf(WRITTEN, "", "log.segment.bytes", of));
-    assertEquals("num.partitions: 3", sourceTextOf(WRITTEN, "", "num.partitions", of));
+        "log.segment.bytes: 134217728", sourceTextOf(FULL_KAFKA_YAML, "", "log.segment.bytes", of));
+    assertEquals("num.partitions: 3", sourceTextOf(FULL_KAFKA_YAML, "", "num.partitions", of));
   }
 
   @Test
@@ -233,11 +236,11 @@ class SourceMapTest {
         List.of("Service", "listeners:"),
         List.of("Namespace", "namespace: {create"),
         List.of("ServiceAccount", "spec:"))) {
-      String found =
-          sourceTextOf(WRITTEN, "", "", new SourceMap.Value(each.get(0), "shop", "/spec", ""));
+      String found = sourceTextOf(
+          FULL_KAFKA_YAML, "", "", new SourceMap.Value(each.get(0), "shop", "/spec", ""));
       assertEquals(each.get(1), found.substring(0, each.get(1).length()));
-      String small =
-          sourceTextOf(SMALL, "", "", new SourceMap.Value(each.get(0), "kafka", "/spec", ""));
+      String small = sourceTextOf(
+          MINIMAL_KAFKA_YAML, "", "", new SourceMap.Value(each.get(0), "kafka", "/spec", ""));
       assertEquals("spec:", small);
     }
   }
@@ -246,10 +249,11 @@ class SourceMapTest {
   void usesFieldRequestedByRule() {
     SourceMap.Value replicas =
         new SourceMap.Value("StatefulSet", "shop-brokers", "/spec/replicas", "4");
-    assertEquals("roles: [broker]", sourceTextOf(WRITTEN, "roles", "", replicas));
+    assertEquals("roles: [broker]", sourceTextOf(FULL_KAFKA_YAML, "roles", "", replicas));
     assertEquals(
-        "podDisruptionBudget: 1", sourceTextOf(WRITTEN, "podDisruptionBudget", "", replicas));
-    assertEquals("listeners:", sourceTextOf(WRITTEN, "listeners", "", replicas));
-    assertEquals("spec:", sourceTextOf(WRITTEN, "metrics", "", replicas));
+        "podDisruptionBudget: 1",
+        sourceTextOf(FULL_KAFKA_YAML, "podDisruptionBudget", "", replicas));
+    assertEquals("listeners:", sourceTextOf(FULL_KAFKA_YAML, "listeners", "", replicas));
+    assertEquals("spec:", sourceTextOf(FULL_KAFKA_YAML, "metrics", "", replicas));
   }
 }

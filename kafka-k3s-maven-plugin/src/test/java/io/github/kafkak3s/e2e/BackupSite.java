@@ -207,14 +207,14 @@ final class BackupSite {
    * Reads the topics, compares their records with the writer's earlier output, prints the
    * comparison, and asserts that nothing was lost.
    */
-  void audit(String scenario, String written, List<String> topics) {
+  void audit(String scenario, String writerOutput, List<String> topics) {
     String pod = startWorkload("read", topics);
     Wait.until(
         pod + " has read the topics",
         () -> namespace()
             .kubectl("get", "pod", pod, "-o=jsonpath={.status.phase}")
             .matches("Succeeded|Failed"));
-    RestoreAudit audit = RestoreAudit.of(written, log(pod), topics);
+    RestoreAudit audit = RestoreAudit.of(writerOutput, log(pod), topics);
     System.out.println(scenario + ": " + audit);
     audit.assertNothingLost();
   }

@@ -199,10 +199,10 @@ public final class ClientProgram {
     }
   }
 
-  private Properties optionsWith(Map<String, String> more) {
+  private Properties optionsWith(Map<String, String> extraOptions) {
     Properties options = new Properties();
     options.putAll(connection);
-    options.putAll(more);
+    options.putAll(extraOptions);
     return options;
   }
 

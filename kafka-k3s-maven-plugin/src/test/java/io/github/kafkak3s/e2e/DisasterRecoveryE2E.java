@@ -42,7 +42,7 @@ class DisasterRecoveryE2E {
 
   @Test
   @Order(20)
-  void restoresNewClusterAlthoughTheJobIsKilled() throws Throwable {
+  void completesRestoreWhenJobIsKilled() throws Throwable {
     site.run(() -> {
       Namespace namespace = testCluster.namespace();
       testCluster

@@ -24,15 +24,15 @@ final class Issuer {
   private Instant renewal;
 
   /** Creates an issuer that uses the same host names as the given certificate. */
-  Issuer(TestCluster testCluster, X509Certificate like) throws GeneralSecurityException {
+  Issuer(TestCluster testCluster, X509Certificate template) throws GeneralSecurityException {
     this.testCluster = testCluster;
-    like.getSubjectAlternativeNames().forEach(name -> names.add(name.get(1).toString()));
+    template.getSubjectAlternativeNames().forEach(name -> names.add(name.get(1).toString()));
   }
 
   /** Starts a client with the given settings that trusts the CAs in a PEM text. */
-  static void startClient(TestCluster testCluster, String options, String trusted) {
-    String trust =
-        "\nssl.truststore.type=PEM\nssl.truststore.certificates=" + trusted.replace("\n", "\\n");
+  static void startClient(TestCluster testCluster, String options, String trustedCasPem) {
+    String trust = "\nssl.truststore.type=PEM\nssl.truststore.certificates="
+        + trustedCasPem.replace("\n", "\\n");
     testCluster.project().write("client.properties", options + trust);
     testCluster
         .namespace()
@@ -41,13 +41,13 @@ final class Issuer {
   }
 
   /** Writes a new certificate to the Secret, with the given CAs in {@code ca.crt}. */
-  synchronized X509Certificate issue(Authority authority, Duration lifetime, String trusted)
+  synchronized X509Certificate issue(Authority authority, Duration lifetime, String trustedCasPem)
       throws GeneralSecurityException {
     Identity current =
         authority.withLifetime(lifetime).issue(new X500Principal("CN=kafka"), names, List.of());
     renewal = Instant.now().plus(lifetime.dividedBy(3));
     serialNumbers.add(current.chain().get(0).getSerialNumber().toString(16));
-    testCluster.project().write("tls/ca.crt", trusted);
+    testCluster.project().write("tls/ca.crt", trustedCasPem);
     testCluster.project().write("tls/tls.crt", current.chainPem());
     replaceKey(current);
     return current.chain().get(0);

@@ -102,8 +102,8 @@ final class Project {
     return start(List.of("sh", "-c", line)).finish();
   }
 
-  Command start(List<String> words) {
-    ProcessBuilder program = new ProcessBuilder(words).directory(directory.toFile());
+  Command start(List<String> arguments) {
+    ProcessBuilder program = new ProcessBuilder(arguments).directory(directory.toFile());
     Map<String, String> environment = program.environment();
     environment.put("KUBECONFIG", kubeconfig);
     environment.merge(

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * not restart pods.
  */
 final class Renewals {
-  private static final String REFUSED = "tls.key is not the key of tls.crt";
+  private static final String KEY_MISMATCH_MESSAGE = "tls.key is not the key of tls.crt";
 
   private final TestCluster testCluster;
   private final Timer timer = new Timer("renewal", true);
@@ -41,16 +41,18 @@ final class Renewals {
    * Runs all scenarios on a new cluster. {@code controller} maps a controller's node id to its pod
    * name.
    */
-  void runScenarios(String what, String pools, IntFunction<String> controller) {
+  void runScenarios(String description, String pools, IntFunction<String> controller) {
     try {
       testCluster.runScenario(
-          what + ": first apply with a certificate of minutes", Restarts.none(), () -> {
+          description + ": first apply with a certificate of minutes", Restarts.none(), () -> {
             start(pools);
           });
       testCluster.runScenario(
-          what + ": another authority in three steps", Restarts.none(), this::rotateCa);
+          description + ": another authority in three steps", Restarts.none(), this::rotateCa);
       testCluster.runScenario(
-          what + ": renewals until the first certificate has expired", Restarts.none(), () -> {
+          description + ": renewals until the first certificate has expired",
+          Restarts.none(),
+          () -> {
             Wait.until(
                 "the first certificate has expired",
                 () -> Instant.now().isAfter(first.getNotAfter().toInstant()));
@@ -59,10 +61,12 @@ final class Renewals {
                 issuer.serialNumbers().size() + " certificates of " + Issuer.LIFETIME + " so far");
           });
       testCluster.runScenario(
-          what + ": a key of another certificate", Restarts.none(), this::rejectMismatchedKey);
+          description + ": a key of another certificate",
+          Restarts.none(),
+          this::rejectMismatchedKey);
       String leader = controller.apply(testCluster.activeController(controller.apply(0)));
       testCluster.runScenario(
-          what + ": the active controller loses its disk after that",
+          description + ": the active controller loses its disk after that",
           Restarts.of(leader),
           () -> testCluster.loseDisks(leader));
     } finally {
@@ -147,12 +151,17 @@ final class Renewals {
     }
     awaitCertificateInUse();
     issuer.replaceKey(authority.identity());
-    awaitLog(log -> log.contains(REFUSED + ". New connections still use serial number"));
+    awaitLog(
+        log -> log.contains(KEY_MISMATCH_MESSAGE + ". New connections still use serial number"));
     Command.Result status = testCluster.project().startMvn("status").finish();
     System.out.println(status.output());
-    assertTrue(status.output().contains("Secret kafka-tls: " + REFUSED), status::toString);
+    assertTrue(
+        status.output().contains("Secret kafka-tls: " + KEY_MISMATCH_MESSAGE), status::toString);
     for (String pod : pods()) {
-      assertEquals(1, log(pod).lines().filter(line -> line.contains(REFUSED)).count(), pod);
+      assertEquals(
+          1,
+          log(pod).lines().filter(line -> line.contains(KEY_MISMATCH_MESSAGE)).count(),
+          pod);
     }
     issuer.issue(authority, Duration.ofDays(1), trusted);
     awaitCertificateInUse();

@@ -9,10 +9,10 @@ import java.util.TreeSet;
  * The restarts that an end-to-end scenario expects. Both a replaced pod and a restarted container
  * count as a restart.
  *
- * @param once the pods that restart exactly once
- * @param any the pods that may restart any number of times
+ * @param podsRestartingOnce the pods that restart exactly once
+ * @param unconstrainedPods the pods that may restart any number of times
  */
-record Restarts(Set<String> once, Set<String> any) {
+record Restarts(Set<String> podsRestartingOnce, Set<String> unconstrainedPods) {
   static Restarts none() {
     return of();
   }
@@ -27,17 +27,17 @@ record Restarts(Set<String> once, Set<String> any) {
   }
 
   Restarts andAnyOf(String... pods) {
-    return new Restarts(once, Set.of(pods));
+    return new Restarts(podsRestartingOnce, Set.of(pods));
   }
 
   /** Describes each pod whose restart count differs from the expected count. */
   SortedSet<String> violations(Map<String, Integer> restarts) {
     SortedSet<String> pods = new TreeSet<>(restarts.keySet());
-    pods.addAll(once);
-    pods.removeAll(any);
+    pods.addAll(podsRestartingOnce);
+    pods.removeAll(unconstrainedPods);
     SortedSet<String> violations = new TreeSet<>();
     for (String pod : pods) {
-      int promised = once.contains(pod) ? 1 : 0;
+      int promised = podsRestartingOnce.contains(pod) ? 1 : 0;
       int seen = restarts.getOrDefault(pod, 0);
       if (seen != promised) {
         violations.add("restarts of " + pod + ": " + seen + ", promised: " + promised);

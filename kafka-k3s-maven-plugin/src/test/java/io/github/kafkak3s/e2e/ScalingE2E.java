@@ -21,7 +21,7 @@ class ScalingE2E {
 
   private static final List<String> FIRST_BROKERS =
       List.of("kafka-0", "kafka-brokers-0", "kafka-brokers-1");
-  private static final String FOURTH = "kafka-brokers-2";
+  private static final String FOURTH_BROKER = "kafka-brokers-2";
   private static final String THREE_BROKERS = "replicas: 2,";
   private static final String FOUR_BROKERS = "replicas: 3,";
   private static final String DONE = "The cluster matches the declared state.";
@@ -31,7 +31,7 @@ class ScalingE2E {
 
   @Test
   @Order(10)
-  void threeBrokersBecomeFourAndThreeAgain() {
+  void scalesFromThreeBrokersToFourAndBack() {
     testCluster.runScenario(
         "first apply of three brokers", Restarts.none(), ScalingE2E::createCluster);
     testCluster.runScenario("3 to 4 brokers", Restarts.none(), () -> {
@@ -40,16 +40,16 @@ class ScalingE2E {
       testCluster.deploy();
       awaitMoverLog(DONE);
       assertCopied("3 to 4 brokers", share);
-      assertEquals((double) share, (double) files.liveBytes(FOURTH, ""), share / 10.0);
+      assertEquals((double) share, (double) files.liveBytes(FOURTH_BROKER, ""), share / 10.0);
     });
     testCluster.runScenario("4 to 3 brokers", Restarts.none(), () -> {
-      long onFourth = files.liveBytes(FOURTH, "");
-      testCluster.project().add(drainField(FOURTH));
+      long onFourth = files.liveBytes(FOURTH_BROKER, "");
+      testCluster.project().add(drainField(FOURTH_BROKER));
       testCluster.deploy();
       awaitMoverLog("broker 102 is empty");
       assertCopied("4 to 3 brokers", onFourth);
       assertStatusShows("empty, safe to remove");
-      testCluster.project().edit(drainField(FOURTH), "");
+      testCluster.project().edit(drainField(FOURTH_BROKER), "");
       testCluster.project().edit(FOUR_BROKERS, THREE_BROKERS);
       testCluster.deploy();
       awaitMoverLog("unregister broker 102");
@@ -62,7 +62,7 @@ class ScalingE2E {
    */
   @Test
   @Order(20)
-  void nodeWithSingleReplicaTopicIsRetired() {
+  void drainsBrokerWithSingleReplicaTopic() {
     String pod = "kafka-brokers-1";
     testCluster.runScenario("node with a single-replica topic retired", Restarts.of(pod), () -> {
       long onlyHere = files.liveBytes(pod, "cache");
@@ -96,15 +96,15 @@ class ScalingE2E {
    */
   @Test
   @Order(30)
-  void provisionerIsKilledDuringAMove() {
-    testCluster.runScenario("provisioner killed during a move", Restarts.of(FOURTH), () -> {
+  void completesMoveWhenProvisionerIsKilled() {
+    testCluster.runScenario("provisioner killed during a move", Restarts.of(FOURTH_BROKER), () -> {
       long share = bytesOnFirstBrokers() / 4;
       testCluster.project().edit(THREE_BROKERS, FOUR_BROKERS);
       testCluster.project().add("rebalance: {throttle: 300Ki}");
       testCluster.deploy();
       testCluster.awaitRollout();
       Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
-      assertTrue(files.liveBytes(FOURTH, "") < share * 0.9, "the move is already complete");
+      assertTrue(files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
       assertStatusShows(" or more at 300.0 KiB/s per broker");
       // A move must not make Argo CD or Flux report the Deployment as unhealthy.
       testCluster
@@ -126,20 +126,21 @@ class ScalingE2E {
   @Order(40)
   void drainIsRevertedDuringAMove() {
     testCluster.runScenario("drain reverted during a move", Restarts.none(), () -> {
-      long before = files.liveBytes(FOURTH, "");
-      long cache = files.liveBytes(FOURTH, "cache");
+      long before = files.liveBytes(FOURTH_BROKER, "");
+      long cache = files.liveBytes(FOURTH_BROKER, "cache");
       testCluster.project().sh("mkdir before && cp -R kafka.yaml deploy before").outputOrFail();
-      testCluster.project().add(drainField(FOURTH));
+      testCluster.project().add(drainField(FOURTH_BROKER));
       testCluster.project().edit("300Ki", "10Ki");
       testCluster.deploy();
-      Wait.until("the small partition has moved", () -> files.liveBytes(FOURTH, "cache") == 0);
+      Wait.until(
+          "the small partition has moved", () -> files.liveBytes(FOURTH_BROKER, "cache") == 0);
       testCluster.project().sh("rm -r deploy && cp -R before/* .").outputOrFail();
       testCluster.apply();
       awaitMoverLog(DONE);
       assertTrue(moverLog().contains("cancel the copy of ballast"), moverLog());
-      assertEquals((double) before, (double) files.liveBytes(FOURTH, ""), before / 10.0);
+      assertEquals((double) before, (double) files.liveBytes(FOURTH_BROKER, ""), before / 10.0);
       Map<String, Long> copied = files.takeCopiedBytes();
-      long refill = copied.remove(FOURTH);
+      long refill = copied.remove(FOURTH_BROKER);
       report("refill after the revert", refill, cache);
       System.out.println("drain before the revert: " + sum(copied) + " bytes copied");
     });
@@ -149,14 +150,14 @@ class ScalingE2E {
   @Order(50)
   void replicationFactorIsLowered() {
     testCluster.runScenario("lower replication factor", Restarts.none(), () -> {
-      long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      long before = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       String lower = "replicationFactor: 2, config: {min.insync.replicas: 1}}";
       testCluster.project().edit("drill: {partitions: 3}", "drill: {partitions: 3, " + lower);
       testCluster.project().edit("ballast: {partitions: 4}", "ballast: {partitions: 4, " + lower);
       testCluster.deploy();
       awaitMoverLog(DONE);
       assertCopied("lower replication factor", 0);
-      long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH, "");
+      long after = bytesOnFirstBrokers() + files.liveBytes(FOURTH_BROKER, "");
       assertEquals(2.0 / 3, (double) after / before, 0.02);
       assertEquals(CACHE_RECORDS, readCache());
     });

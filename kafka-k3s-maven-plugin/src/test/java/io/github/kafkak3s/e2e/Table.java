@@ -20,7 +20,7 @@ final class Table {
   /**
    * The table header. It identifies the build, so that a table from an earlier build is replaced.
    */
-  private static final String HEAD = "End-to-end tests of "
+  private static final String HEADER = "End-to-end tests of "
       + System.getProperty("kafka-k3s.e2e.build", Instant.now().toString()) + "\n\n"
       + ROW.formatted(
           "scenario", "seconds", "longest pause (s)", "acknowledged", "read back", "lost")
@@ -49,7 +49,7 @@ final class Table {
     try (FileChannel lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE)) {
       lock.lock();
       String before = Files.exists(file) ? Files.readString(file, UTF_8) : "";
-      StringBuilder table = new StringBuilder(before.startsWith(HEAD) ? before : HEAD);
+      StringBuilder table = new StringBuilder(before.startsWith(HEADER) ? before : HEADER);
       rows.forEach(row -> table.append(row).append('\n'));
       Files.writeString(file, table, UTF_8);
       return table.toString();

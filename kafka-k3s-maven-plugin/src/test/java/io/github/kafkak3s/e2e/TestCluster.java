@@ -134,7 +134,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
    *
    * @return the combined count of all clients for this scenario
    */
-  Count runScenario(String name, Restarts promised, Executable actions) {
+  Count runScenario(String name, Restarts expectedRestarts, Executable actions) {
     skipAfterFailure();
     Instant start = Instant.now();
     String row = null;
@@ -147,7 +147,7 @@ final class TestCluster implements BeforeAllCallback, AfterAllCallback {
       assertTrue(count.acknowledged() > 0, "no client has written");
       assertEquals(0, count.lost(), "acknowledged records that were not read back");
       awaitRollout();
-      assertEquals(Set.of(), promised.violations(history.takeRestarts()));
+      assertEquals(Set.of(), expectedRestarts.violations(history.takeRestarts()));
       return count;
     } catch (Throwable e) {
       hasFailed = true;

@@ -23,19 +23,19 @@ import java.util.stream.Stream;
  */
 public final class BareNode {
   /** The exit code and output of a finished process. */
-  public record ProcessResult(int exit, String output) {
+  public record ProcessResult(int exitCode, String output) {
     /** Returns whether the process failed and its output contains the given text. */
     public boolean failedWith(String text) {
-      return exit != 0 && output.contains(text);
+      return exitCode != 0 && output.contains(text);
     }
 
     @Override
     public String toString() {
-      return "exit code " + exit + "\n" + tailOf(output);
+      return "exit code " + exitCode + "\n" + tailOf(output);
     }
   }
 
-  private static final long SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   private BareMachine machine;
   private final String address;
@@ -56,9 +56,9 @@ public final class BareNode {
   }
 
   /** Rewrites the properties file. A running process is not affected. */
-  public BareNode configure(BareOptions other) throws IOException {
-    options = other;
-    Files.write(propertiesFile(), other.lines(), StandardCharsets.UTF_8);
+  public BareNode configure(BareOptions newOptions) throws IOException {
+    options = newOptions;
+    Files.write(propertiesFile(), newOptions.lines(), StandardCharsets.UTF_8);
     return this;
   }
 
@@ -69,8 +69,8 @@ public final class BareNode {
   }
 
   /** Uses another Kafka release for subsequent starts. */
-  public BareNode upgrade(BareMachine other) {
-    machine = other;
+  public BareNode upgrade(BareMachine newMachine) {
+    machine = newMachine;
     return this;
   }
 
@@ -89,16 +89,16 @@ public final class BareNode {
   }
 
   /** Formats the disk with the default test cluster ID. */
-  public BareNode format(String... more) throws IOException, InterruptedException {
-    ProcessResult ended = tryFormat(BareNodes.CLUSTER_ID, more);
-    if (ended.exit() != 0) {
+  public BareNode format(String... extraArguments) throws IOException, InterruptedException {
+    ProcessResult ended = tryFormat(BareNodes.CLUSTER_ID, extraArguments);
+    if (ended.exitCode() != 0) {
       throw new IllegalStateException("format failed: " + ended);
     }
     return this;
   }
 
   /** Runs {@code kafka-storage format} and returns the result, even if it fails. */
-  public ProcessResult tryFormat(String clusterId, String... more)
+  public ProcessResult tryFormat(String clusterId, String... extraArguments)
       throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(
         "kafka.tools.StorageTool",
@@ -106,19 +106,20 @@ public final class BareNode {
         "--cluster-id=" + clusterId,
         "--config",
         propertiesFile().toString()));
-    words.addAll(List.of(more));
+    words.addAll(List.of(extraArguments));
     return run("-Xmx96m", Map.of(), words);
   }
 
   /** Runs a Kafka main class and waits for it to exit. */
-  public ProcessResult run(String heap, Map<String, String> environment, List<String> words)
+  public ProcessResult run(
+      String heap, Map<String, String> environment, List<String> mainClassAndArguments)
       throws IOException, InterruptedException {
     tools++;
     Path output = directory.resolve("tool-" + tools + ".log");
-    Process tool = launch(heap, environment, words, output);
-    if (!tool.waitFor(SECONDS, TimeUnit.SECONDS)) {
+    Process tool = launch(heap, environment, mainClassAndArguments, output);
+    if (!tool.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       tool.destroyForcibly();
-      throw new IllegalStateException(words + " did not end in time");
+      throw new IllegalStateException(mainClassAndArguments + " did not end in time");
     }
     return new ProcessResult(tool.exitValue(), Files.readString(output));
   }
@@ -160,17 +161,21 @@ public final class BareNode {
   }
 
   /** Waits until the log of the current process contains either of the given texts. */
-  public BareNode awaitLogOf(String one, String other) throws IOException, InterruptedException {
-    await(one + " or " + other, log -> log.contains(one) || log.contains(other));
+  public BareNode awaitEitherInLog(String firstText, String secondText)
+      throws IOException, InterruptedException {
+    await(
+        firstText + " or " + secondText,
+        log -> log.contains(firstText) || log.contains(secondText));
     return this;
   }
 
-  private void await(String what, Predicate<String> done) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-    while (!done.test(log())) {
+  private void await(String description, Predicate<String> condition)
+      throws IOException, InterruptedException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (!condition.test(log())) {
       if (!process.isAlive() || System.nanoTime() > end) {
         throw new IllegalStateException(
-            (process.isAlive() ? "no " : "ended before ") + what + "; log:\n" + logTail());
+            (process.isAlive() ? "no " : "ended before ") + description + "; log:\n" + logTail());
       }
       Thread.sleep(100);
     }
@@ -178,7 +183,7 @@ public final class BareNode {
 
   /** Waits until the process exits by itself. */
   public ProcessResult awaitExit() throws IOException, InterruptedException {
-    if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("still runs; log:\n" + logTail());
     }
     return new ProcessResult(process.exitValue(), log());
@@ -250,14 +255,17 @@ public final class BareNode {
   }
 
   /**
-   * Launches a JVM. The first element of {@code words} is the main class, and the remaining
-   * elements are its arguments.
+   * Launches a JVM. The first element of {@code mainClassAndArguments} is the main class, and the
+   * remaining elements are its arguments.
    */
   private Process launch(
-      String heap, Map<String, String> environment, List<String> words, Path output)
+      String heap, Map<String, String> environment, List<String> mainClassAndArguments, Path output)
       throws IOException {
     return machine.launch(
-        machine.command(heap, words.get(0), words.subList(1, words.size())),
+        machine.command(
+            heap,
+            mainClassAndArguments.get(0),
+            mainClassAndArguments.subList(1, mainClassAndArguments.size())),
         directory,
         environment,
         output);

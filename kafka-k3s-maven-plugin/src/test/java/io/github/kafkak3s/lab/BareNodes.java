@@ -73,8 +73,8 @@ public final class BareNodes implements AutoCloseable {
   }
 
   /** Returns whether the Kafka release is at least the given minor version, such as {@code 4.1}. */
-  public boolean isAtLeast(String line) {
-    return Reproduces.Releases.compare(release, line) >= 0;
+  public boolean isAtLeast(String minorVersion) {
+    return Reproduces.Releases.compare(release, minorVersion) >= 0;
   }
 
   /** Returns the config of a combined broker and controller, with the given voter IDs. */

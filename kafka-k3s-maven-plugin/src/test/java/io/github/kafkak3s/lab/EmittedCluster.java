@@ -67,9 +67,9 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class EmittedCluster implements AutoCloseable {
   /** The path prefix under which pods mount ConfigMaps and Secrets. */
-  private static final String MOUNTED = "/etc/kafka-";
+  private static final String MOUNT_PREFIX = "/etc/kafka-";
 
-  private static final String DISKS = "/var/lib/kafka/";
+  private static final String DATA_DIRECTORY = "/var/lib/kafka/";
 
   /** The maximum time that a rolling update waits for replicas to catch up. */
   private static final long MIN_READY_MILLIS = 30_000;
@@ -77,7 +77,7 @@ public final class EmittedCluster implements AutoCloseable {
   private static final int MAX_RUNS = 10;
 
   /** The exit codes after which the provisioner is not run again. */
-  private static final Set<Integer> FINAL = Set.of(0, 2);
+  private static final Set<Integer> FINAL_EXIT_CODES = Set.of(0, 2);
 
   private final BareMachine machine;
 
@@ -143,11 +143,11 @@ public final class EmittedCluster implements AutoCloseable {
   /**
    * Prepares a cluster that will be scaled up.
    *
-   * @param largest a kafka.yaml for the cluster at its final size
+   * @param finalKafkaYaml a kafka.yaml for the cluster at its final size
    */
-  public static EmittedCluster forScaleUp(String release, String kafkaYaml, String largest)
+  public static EmittedCluster forScaleUp(String release, String kafkaYaml, String finalKafkaYaml)
       throws Exception {
-    EmittedCluster made = new EmittedCluster(release, largest, List.of());
+    EmittedCluster made = new EmittedCluster(release, finalKafkaYaml, List.of());
     made.bindsNames = true;
     try {
       made.compile(kafkaYaml, Optional.empty());
@@ -260,7 +260,7 @@ public final class EmittedCluster implements AutoCloseable {
     String disks = volume(pod).getParent() + "/";
     String text = Files.readString(mountedPath("k3s/" + pod + ".properties"))
         .replace("://:", "://" + (bindsNames ? node.host() : address(pod)) + ":")
-        .replace(DISKS, disks);
+        .replace(DATA_DIRECTORY, disks);
     BareOptions options = new BareOptions(text.lines().toList());
     for (String small : BareNodes.FAST_TEST_SETTINGS) {
       int equals = small.indexOf('=');
@@ -283,7 +283,7 @@ public final class EmittedCluster implements AutoCloseable {
   private Path write(String name, String text) throws IOException {
     Path file = mountedPath(name);
     Files.createDirectories(file.getParent());
-    return Files.writeString(file, text.replace(MOUNTED, mountedPath("").toString()));
+    return Files.writeString(file, text.replace(MOUNT_PREFIX, mountedPath("").toString()));
   }
 
   /**
@@ -378,7 +378,7 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Renews the Kafka nodes' certificate, which they load on their next restart. */
-  public void renew() throws Exception {
+  public void renewCertificate() throws Exception {
     Files.delete(secret(cluster.security().orElseThrow().secretName()));
     mountSecrets(cluster.security().orElseThrow());
   }
@@ -387,11 +387,11 @@ public final class EmittedCluster implements AutoCloseable {
    * Installs a certificate for the Kafka nodes that is signed by {@code signer}, and makes the
    * nodes trust the given CAs.
    */
-  public void installCertificate(Authority signer, Authority... trusted) throws Exception {
+  public void installCertificate(Authority signer, Authority... trustedCas) throws Exception {
     Identity identity = signer.issue(subject(cluster.name()), cluster.hostNames(), List.of());
     write("k3s-tls/tls.crt", identity.chainPem());
     write("k3s-tls/tls.key", identity.keyPem(Optional.empty()));
-    write("k3s-tls/ca.crt", pem(trusted));
+    write("k3s-tls/ca.crt", pem(trustedCas));
   }
 
   private static String pem(Authority... authorities) throws GeneralSecurityException {
@@ -424,7 +424,7 @@ public final class EmittedCluster implements AutoCloseable {
   /** Formats a new pod's empty disk by running the bundle's script. */
   public void format(String pod) throws Exception {
     BareNode.ProcessResult ended = startInitContainer(pod).await();
-    assertEquals(0, ended.exit(), ended::toString);
+    assertEquals(0, ended.exitCode(), ended::toString);
   }
 
   /** Starts the init container of a pod. */
@@ -454,7 +454,7 @@ public final class EmittedCluster implements AutoCloseable {
   /** Formats and starts every node, and waits until all are ready. */
   public void boot() throws Exception {
     for (BareNode node : nodes.values()) {
-      assertEquals(0, node.tryFormat(cluster.clusterId(), "--ignore-formatted").exit());
+      assertEquals(0, node.tryFormat(cluster.clusterId(), "--ignore-formatted").exitCode());
       node.start();
     }
     for (BareNode node : nodes.values()) {
@@ -511,7 +511,7 @@ public final class EmittedCluster implements AutoCloseable {
     for (YamlNode deployment : objects("Deployment")) {
       List<String> arguments =
           deployment.scalarsAt("spec", "template", "spec", "initContainers", "0", "args").stream()
-              .map(word -> word.text().replace(MOUNTED, mountedPath("").toString()))
+              .map(word -> word.text().replace(MOUNT_PREFIX, mountedPath("").toString()))
               .toList();
       if (arguments.isEmpty()) {
         continue; // skip the exporter Deployment
@@ -519,10 +519,10 @@ public final class EmittedCluster implements AutoCloseable {
       List<String> command =
           machine.command("-Xmx64m", "io.github.kafkak3s.provision.Provision", arguments);
       BareNode.ProcessResult ended = run(command, log("provision"));
-      for (int run = 1; !FINAL.contains(ended.exit()) && run < MAX_RUNS; run++) {
+      for (int run = 1; !FINAL_EXIT_CODES.contains(ended.exitCode()) && run < MAX_RUNS; run++) {
         ended = run(command, log("provision"));
       }
-      assertEquals(0, ended.exit(), ended::toString);
+      assertEquals(0, ended.exitCode(), ended::toString);
       // Strip the Kafka client's log lines, which go to the same file.
       said = ended.output().replaceAll("(?m)^\\[.*\n", "");
     }
@@ -629,12 +629,12 @@ public final class EmittedCluster implements AutoCloseable {
   /**
    * Returns a client config that trusts the cluster CA and has a client certificate.
    *
-   * @param isForeign whether the certificate is signed by a different CA with the same name
+   * @param isFromOtherCa whether the certificate is signed by a different CA with the same name
    */
-  public Path clientWithCertificate(String name, int port, boolean isForeign)
+  public Path clientWithCertificate(String name, int port, boolean isFromOtherCa)
       throws IOException, GeneralSecurityException {
     Authority authority = authority();
-    Authority signer = isForeign ? authority.createUnrelatedCaWithSameName() : authority;
+    Authority signer = isFromOtherCa ? authority.createUnrelatedCaWithSameName() : authority;
     Identity identity = signer.issue(subject(name), List.of(), List.of());
     Map<String, String> options = new LinkedHashMap<>();
     options.put("bootstrap.servers", nodes().get(nodes().size() - 1).host() + ":" + port);
@@ -644,7 +644,7 @@ public final class EmittedCluster implements AutoCloseable {
     options.put("ssl.keystore.type", "PEM");
     options.put("ssl.keystore.certificate.chain", identity.chainPem());
     options.put("ssl.keystore.key", identity.keyPem(Optional.empty()));
-    return write("client/" + name + port + isForeign, PropertiesText.write(options));
+    return write("client/" + name + port + isFromOtherCa, PropertiesText.write(options));
   }
 
   /**
@@ -658,8 +658,8 @@ public final class EmittedCluster implements AutoCloseable {
     }
     for (String pod : nodes.keySet()) {
       String disks = volume(pod).getParent() + "/";
-      String text =
-          Files.readString(mountedPath("k3s/" + pod + ".properties")).replace(DISKS, disks);
+      String text = Files.readString(mountedPath("k3s/" + pod + ".properties"))
+          .replace(DATA_DIRECTORY, disks);
       kubectl.mount(pod, new BareOptions(text.lines().toList()));
     }
     return kubectl;
@@ -697,7 +697,8 @@ public final class EmittedCluster implements AutoCloseable {
   }
 
   /** Starts producing to and consuming from a topic with the given client config. */
-  public LiveTraffic write(String topic, Path client) throws IOException, InterruptedException {
+  public LiveTraffic startTraffic(String topic, Path client)
+      throws IOException, InterruptedException {
     Path log = log("traffic");
     List<String> arguments = List.of(client.toString(), Long.toString(System.currentTimeMillis()));
     return LiveTraffic.of(

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * local paths.
  */
 public final class InitContainer {
-  private static final long SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   private final Path directory;
   private final Path log;
@@ -86,7 +86,7 @@ public final class InitContainer {
 
   /** Waits until the last output line matches a pattern. */
   public void awaitLastLine(String pattern) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!log().lines().reduce("", (before, last) -> last).matches(".*" + pattern + ".*")) {
       if (!isRunning() || System.nanoTime() > end) {
         throw new IllegalStateException("no output matched " + pattern + ":\n" + log());
@@ -97,7 +97,7 @@ public final class InitContainer {
 
   /** Waits until the script exits. */
   public BareNode.ProcessResult await() throws IOException, InterruptedException {
-    if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the script is still running:\n" + log());
     }
     return new BareNode.ProcessResult(process.exitValue(), log());

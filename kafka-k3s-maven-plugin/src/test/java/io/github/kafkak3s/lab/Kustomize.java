@@ -19,9 +19,9 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** Runs the real {@code kubectl kustomize}. */
 public final class Kustomize {
   /** The exit code, stdout and stderr of a run. */
-  public record Output(int exit, String out, String err) {}
+  public record Output(int exitCode, String out, String err) {}
 
-  private static final long SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private Kustomize() {}
 
@@ -42,7 +42,7 @@ public final class Kustomize {
           .redirectError(err.toFile())
           .start();
       process.getOutputStream().close();
-      if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new IllegalStateException("kubectl kustomize did not end in time");
       }
@@ -61,7 +61,7 @@ public final class Kustomize {
   public static void assertBuildsItsFiles(Path bundle) throws IOException, InterruptedException {
     Output output = build(bundle);
     assertEquals("", output.err());
-    assertEquals(0, output.exit());
+    assertEquals(0, output.exitCode());
     List<String> texts = new ArrayList<>();
     for (Manifest manifest : Manifest.of(bundle)) {
       texts.add(manifest.text());

@@ -43,7 +43,7 @@ public final class LabClient implements AutoCloseable {
   /** A partition's leader (-1 if it has none), replicas and in-sync replicas, in order. */
   public record Partition(int leader, Set<Integer> replicas, Set<Integer> inSync) {}
 
-  private static final long ANSWER_SECONDS = 180;
+  private static final long RESPONSE_TIMEOUT_SECONDS = 180;
 
   private final Process process;
   private final Path log;
@@ -132,7 +132,7 @@ public final class LabClient implements AutoCloseable {
   public String expectFailure(String... request) throws IOException, InterruptedException {
     requests.write(String.join("\t", request) + "\n");
     requests.flush();
-    String line = lines.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+    String line = lines.poll(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     if (line == null || !line.startsWith("!")) {
       process.destroyForcibly();
       throw new IllegalStateException(String.join(" ", request) + " was expected to fail: " + line);
@@ -253,7 +253,7 @@ public final class LabClient implements AutoCloseable {
     requests.flush();
     List<String[]> answer = new ArrayList<>();
     while (true) {
-      String line = lines.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
+      String line = lines.poll(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (line == null || line.startsWith("!")) {
         process.destroyForcibly();
         throw new IllegalStateException(String.join(" ", request)

@@ -64,10 +64,10 @@ public final class LabClientMain {
   private final Map<String, String> more = new LinkedHashMap<>();
   private Duration timeout = Duration.ofSeconds(120);
 
-  private LabClientMain(String bootstrap, String controllers, PrintStream answers) {
+  private LabClientMain(String bootstrap, String controllers, PrintStream responses) {
     this.bootstrap = bootstrap;
     this.controllers = controllers;
-    this.answers = answers;
+    this.answers = responses;
   }
 
   /**
@@ -330,9 +330,10 @@ public final class LabClientMain {
     printResponseLine(seen.size());
   }
 
-  private void printConfigs(ConfigResource.Type type, String name, String by) throws Exception {
+  private void printConfigs(ConfigResource.Type type, String name, String bootstrapProperty)
+      throws Exception {
     ConfigResource resource = new ConfigResource(type, name);
-    try (Admin admin = createAdmin(by)) {
+    try (Admin admin = createAdmin(bootstrapProperty)) {
       withRetries(() -> admin.describeConfigs(List.of(resource)).all())
           .get(resource)
           .entries()
@@ -378,21 +379,22 @@ public final class LabClientMain {
     answers.println(line);
   }
 
-  private Admin createAdmin(String by) {
-    return Admin.create(clientOptions(by));
+  private Admin createAdmin(String bootstrapProperty) {
+    return Admin.create(clientOptions(bootstrapProperty));
   }
 
-  private KafkaProducer<String, String> createProducer(Map<String, String> others) {
+  private KafkaProducer<String, String> createProducer(Map<String, String> extraConfigs) {
     Properties options = clientOptions("bootstrap.servers");
     options.put("acks", "all");
-    options.putAll(others);
+    options.putAll(extraConfigs);
     return new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
   }
 
-  private Properties clientOptions(String by) {
+  private Properties clientOptions(String bootstrapProperty) {
     Properties options = new Properties();
     options.putAll(more);
-    options.putIfAbsent(by, by.equals("bootstrap.servers") ? bootstrap : controllers);
+    options.putIfAbsent(
+        bootstrapProperty, bootstrapProperty.equals("bootstrap.servers") ? bootstrap : controllers);
     return options;
   }
 }

@@ -45,7 +45,7 @@ public final class LabKubectl {
       exec "$@"
       """;
 
-  private static final long SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   private final BareMachine machine;
   private final Path pod;
@@ -106,7 +106,7 @@ public final class LabKubectl {
   /** Runs runbook commands verbatim and returns their output. Fails the test if a command fails. */
   public String run(String commands) throws IOException, InterruptedException {
     BareNode.ProcessResult ended = tryRun(commands);
-    if (ended.exit() != 0) {
+    if (ended.exitCode() != 0) {
       throw new AssertionError(commands + ended);
     }
     return ended.output();
@@ -121,7 +121,7 @@ public final class LabKubectl {
         pod,
         Map.of("PATH", pod.resolve("bin") + ":" + System.getenv("PATH"), "POD", pod.toString()),
         output);
-    if (!shell.waitFor(SECONDS, TimeUnit.SECONDS)) {
+    if (!shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       shell.descendants().forEach(ProcessHandle::destroyForcibly);
       shell.destroyForcibly();
       throw new AssertionError(commands + "did not end in time\n" + Files.readString(output));

@@ -55,9 +55,9 @@ public @interface Reproduces {
     }
 
     /** Compares a release such as {@code 4.3.1} with a minor version such as {@code 4.3}. */
-    public static int compare(String release, String line) {
+    public static int compare(String release, String minorVersion) {
       String[] numbers = release.split("\\.");
-      String[] others = line.split("\\.");
+      String[] others = minorVersion.split("\\.");
       for (int i = 0; i < others.length; i++) {
         int order = Integer.compare(Integer.parseInt(numbers[i]), Integer.parseInt(others[i]));
         if (order != 0) {

@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
  * can be throttled.
  */
 public final class UpdatedCluster implements AutoCloseable {
-  private static final String RATE = "leader.replication.throttled.rate";
-  private static final int LARGE = 500_000;
+  private static final String THROTTLE_RATE_PROPERTY = "leader.replication.throttled.rate";
+  private static final int LARGE_RECORD_BYTES = 500_000;
 
   private final LocalCluster cluster;
   private final Path directory;
@@ -79,7 +79,7 @@ public final class UpdatedCluster implements AutoCloseable {
   }
 
   /** Starts producing to and consuming from a topic. */
-  public LiveTraffic write(String topic) throws Exception {
+  public LiveTraffic startTraffic(String topic) throws Exception {
     Path log = directory.resolve("traffic.log");
     List<String> arguments =
         List.of(clientConfigFile().toString(), Long.toString(System.currentTimeMillis()));
@@ -89,7 +89,7 @@ public final class UpdatedCluster implements AutoCloseable {
   /** Writes the given number of megabytes to a topic. */
   public void fill(String topic, int megabytes) throws Exception {
     for (int i = 0; i < 2 * megabytes; i++) {
-      client.produceLarge(topic, LARGE);
+      client.produceLarge(topic, LARGE_RECORD_BYTES);
     }
   }
 
@@ -101,7 +101,7 @@ public final class UpdatedCluster implements AutoCloseable {
     for (String topic : topics) {
       client.alterTopic(topic, "leader.replication.throttled.replicas", "*");
     }
-    client.alterBrokers(RATE, Integer.toString(rate));
+    client.alterBrokers(THROTTLE_RATE_PROPERTY, Integer.toString(rate));
   }
 
   /** Changes the throttle rate after a delay. */
@@ -120,8 +120,9 @@ public final class UpdatedCluster implements AutoCloseable {
   /**
    * Runs a Kafka tool to describe under-replicated partitions and returns one line per partition.
    */
-  List<String> listUnderReplicatedPartitions(String mainClass, String... first) throws Exception {
-    List<String> arguments = new ArrayList<>(List.of(first));
+  List<String> listUnderReplicatedPartitions(String mainClass, String... leadingArguments)
+      throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(leadingArguments));
     String server = cluster.bootstrapServers().get("CLIENT");
     arguments.addAll(
         List.of("--bootstrap-server", server, "--describe", "--under-replicated-partitions"));

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests help texts by following their advice in each rule's test cases, if {@link Advice} or {@link
- * FieldAdvice} supports the edit. Afterwards the finding must be gone, with no new error or warning
- * and no new security exposure.
+ * Tests help texts by following their advice in each rule's test cases, if {@link Advice} or
+ * {@link FieldAdvice} supports the edit. Afterwards the finding must be gone, with no new error or
+ * warning and no new security exposure.
  *
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK7010}.
  */
 class AdviceTest {
-  private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
+  private static final String RULE_FILTER = System.getProperty("kafka-k3s.rule", "");
 
   /**
    * The ID of the rule that reports removed API versions. Objects with this finding cannot be
@@ -58,7 +58,9 @@ class AdviceTest {
 
   @TestFactory
   Stream<DynamicTest> applyingHelpResolvesFinding() throws IOException {
-    return collectAppliedHelp(ONLY.isEmpty() ? List.of() : List.of(ONLY)).entrySet().stream()
+    return collectAppliedHelp(RULE_FILTER.isEmpty() ? List.of() : List.of(RULE_FILTER))
+        .entrySet()
+        .stream()
         .map(each -> dynamicTest(each.getKey(), () -> check(each.getValue())));
   }
 
@@ -103,7 +105,7 @@ class AdviceTest {
             .ifPresent(edited -> all.put(
                 "%s %s:%s".formatted(id, name, finding.place().line()),
                 new AppliedHelp(
-                    finding, ruleCase, new RuleCase(edited, ruleCase.intent(), new TreeSet<>()))));
+                    finding, ruleCase, new RuleCase(edited, ruleCase.context(), new TreeSet<>()))));
       }
     }
   }
@@ -115,17 +117,17 @@ class AdviceTest {
         .map(TreeMap::new);
   }
 
-  private static void check(AppliedHelp taken) {
-    List<Finding> before = taken.before().findings();
-    List<Finding> after = taken.after().findings();
-    List<String> left = matchingMessages(after, taken.finding());
+  private static void check(AppliedHelp appliedHelp) {
+    List<Finding> before = appliedHelp.before().findings();
+    List<Finding> after = appliedHelp.after().findings();
+    List<String> left = matchingMessages(after, appliedHelp.finding());
     assertEquals(
-        matchingMessages(before, taken.finding()).size() - 1,
+        matchingMessages(before, appliedHelp.finding()).size() - 1,
         left.size(),
-        () -> taken.finding().help() + " does not fix the finding:\n"
-            + taken.after().texts().values());
+        () -> appliedHelp.finding().help() + " does not fix the finding:\n"
+            + appliedHelp.after().texts().values());
     List<Finding> come = new ArrayList<>(after);
-    boolean isUnread = taken.finding().rule().id().equals(REMOVED_API_RULE);
+    boolean isUnread = appliedHelp.finding().rule().id().equals(REMOVED_API_RULE);
     come.removeIf(finding -> isUnread
         || finding.severity() == Severity.INFO
         || finding.rule().id().equals(FROZEN_MIN_ISR_RULE));
@@ -134,25 +136,25 @@ class AdviceTest {
         .findFirst()
         .ifPresent(come::remove));
     assertEquals(
-        "", formatFindings(come), () -> taken.finding().help() + " leads to another finding");
+        "", formatFindings(come), () -> appliedHelp.finding().help() + " leads to another finding");
     if (isUnread) {
       return;
     }
-    Set<String> open = SecurityExposures.of(taken.after());
-    open.removeAll(SecurityExposures.of(taken.before()));
-    assertEquals(Set.of(), open, () -> taken.finding().help() + " adds a security exposure");
+    Set<String> open = SecurityExposures.of(appliedHelp.after());
+    open.removeAll(SecurityExposures.of(appliedHelp.before()));
+    assertEquals(Set.of(), open, () -> appliedHelp.finding().help() + " adds a security exposure");
   }
 
   /**
    * Returns the messages of the findings that have the same rule, pointer and message as the given
    * finding.
    */
-  private static List<String> matchingMessages(List<Finding> findings, Finding given) {
+  private static List<String> matchingMessages(List<Finding> findings, Finding target) {
     return findings.stream()
-        .filter(finding -> finding.rule().equals(given.rule()))
-        .filter(finding -> finding.place().pointer().equals(given.place().pointer()))
+        .filter(finding -> finding.rule().equals(target.rule()))
+        .filter(finding -> finding.place().pointer().equals(target.place().pointer()))
         .map(Finding::message)
-        .filter(given.message()::equals)
+        .filter(target.message()::equals)
         .toList();
   }
 

@@ -64,19 +64,19 @@ class ApiServerTest {
   }
 
   @SuppressWarnings("unchecked")
-  private static void edit(Object node, List<String> path, String[] words) {
+  private static void edit(Object node, List<String> path, String[] tokens) {
     String step = path.get(0);
     if (path.size() > 1) {
       Object next = node instanceof List<?> list
           ? list.get(Integer.parseInt(step))
           : ((Map<?, ?>) node).get(step);
-      edit(next, path.subList(1, path.size()), words);
+      edit(next, path.subList(1, path.size()), tokens);
     } else if (node instanceof List<?> list) {
-      ((List<Object>) list).set(Integer.parseInt(step), new Yaml().load(words[1]));
-    } else if (words.length == 1) {
+      ((List<Object>) list).set(Integer.parseInt(step), new Yaml().load(tokens[1]));
+    } else if (tokens.length == 1) {
       ((Map<?, ?>) node).remove(step);
     } else {
-      ((Map<Object, Object>) node).put(step, new Yaml().load(words[1]));
+      ((Map<Object, Object>) node).put(step, new Yaml().load(tokens[1]));
     }
   }
 }

@@ -19,18 +19,18 @@ public final class Bundles {
   private Bundles() {}
 
   /** Parses a bundle from a map of file names to contents. */
-  static LintInput of(Map<String, String> texts, LintContext intent) {
-    return of("", texts, intent);
+  static LintInput of(Map<String, String> texts, LintContext context) {
+    return of("", texts, context);
   }
 
   /**
    * Parses a bundle from a map of file names to contents, as if the files were in the given
    * directory.
    */
-  static LintInput of(String directory, Map<String, String> texts, LintContext intent) {
+  static LintInput of(String directory, Map<String, String> texts, LintContext context) {
     Findings faults = new Findings();
     ManifestSet set = ManifestSet.of(new Bundle("bundle", new TreeMap<>(texts)), directory, faults);
-    return new LintInput(ManifestModel.of(set, intent, CATALOGUES), faults.sorted());
+    return new LintInput(ManifestModel.of(set, context, CATALOGUES), faults.sorted());
   }
 
   static List<ListedRule> rules(String... ids) {
@@ -40,21 +40,21 @@ public final class Bundles {
   }
 
   /** Runs the given rules on a bundle and returns their findings. */
-  static List<ObjectFinding> check(Collection<ListedRule> rules, LintInput subject) {
-    return new Linter(rules).check(subject, new ArrayList<>());
+  static List<ObjectFinding> check(Collection<ListedRule> rules, LintInput input) {
+    return new Linter(rules).check(input, new ArrayList<>());
   }
 
   /** Lints a hand-written bundle and adds the results to the run. */
-  public static void lint(LintRun run, LintInput subject, LintSettings settings) {
-    lint(run, subject, settings, Origin.ITSELF);
+  public static void lint(LintRun run, LintInput input, LintSettings settings) {
+    lint(run, input, settings, Origin.HAND_WRITTEN);
   }
 
   /**
    * Lints a bundle and adds the results to the run. The origin maps findings back to their source
    * files.
    */
-  public static void lint(LintRun run, LintInput subject, LintSettings settings, Origin origin) {
-    BundleFindings found = run.check(subject, origin);
+  public static void lint(LintRun run, LintInput input, LintSettings settings, Origin origin) {
+    BundleFindings found = run.check(input, origin);
     run.add(found, settings);
     run.addProofs(found);
   }

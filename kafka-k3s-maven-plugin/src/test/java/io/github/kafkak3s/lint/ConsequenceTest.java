@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * fixed.
  */
 class ConsequenceTest {
-  private static final String SET = "kafka-statefulset.yaml";
+  private static final String STATEFUL_SET_FILE = "kafka-statefulset.yaml";
   private static final String ENV = "        env:\n";
 
   /**
@@ -43,7 +43,7 @@ class ConsequenceTest {
 
   private static final List<CauseFix> FIXES = List.of(
       new CauseFix("KK1001", List.of("KK1002"), "kafka-secrets.yaml", "\ndata:", "\nstringData:"),
-      new CauseFix("KK2101", List.of("KK2102", "KK3006"), SET, ENV, """
+      new CauseFix("KK2101", List.of("KK2102", "KK3006"), STATEFUL_SET_FILE, ENV, """
                   command:
                   - sh
                   - -c
@@ -54,25 +54,25 @@ class ConsequenceTest {
       new CauseFix(
           "KK4001",
           List.of("KK3002"),
-          SET,
+          STATEFUL_SET_FILE,
           ENV,
           ENV + "        - {name: KAFKA_PROCESS_ROLES, value: 'broker,controller'}\n"),
       new CauseFix(
           "KK4002",
           List.of("KK3004"),
-          SET,
+          STATEFUL_SET_FILE,
           ENV,
           ENV + "        - {name: CLUSTER_ID, value: q3mBf0RzTkSVh7nXw2LdYA}\n"),
       new CauseFix(
           "KK4004",
           List.of("KK4005"),
-          SET,
+          STATEFUL_SET_FILE,
           ENV,
           "        command: [kafka-server-start, /etc/kafka/server.properties]\n" + ENV),
       new CauseFix(
           "KK4005",
           List.of("KK4003", "KK4009"),
-          SET,
+          STATEFUL_SET_FILE,
           ENV,
           "        command: [kafka-server-start, /etc/kafka/server.properties]\n" + ENV));
 
@@ -81,17 +81,17 @@ class ConsequenceTest {
     return FIXES.stream().map(mend -> dynamicTest(mend.cause(), () -> check(mend)));
   }
 
-  private static void check(CauseFix mend) throws IOException {
+  private static void check(CauseFix fix) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(SeedCase.read().texts());
     Map<String, String> causes = causesOfErrors(texts);
-    mend.effects().forEach(effect -> assertEquals(mend.cause(), causes.get(effect), effect));
+    fix.effects().forEach(effect -> assertEquals(fix.cause(), causes.get(effect), effect));
 
-    String text = texts.get(mend.file());
-    assertTrue(text.contains(mend.from()), mend.from());
-    texts.put(mend.file(), text.replace(mend.from(), mend.to()));
+    String text = texts.get(fix.file());
+    assertTrue(text.contains(fix.from()), fix.from());
+    texts.put(fix.file(), text.replace(fix.from(), fix.to()));
     SortedSet<String> left = new TreeSet<>(causesOfErrors(texts).keySet());
-    assertTrue(!left.contains(mend.cause()), mend.cause());
-    left.retainAll(mend.effects());
+    assertTrue(!left.contains(fix.cause()), fix.cause());
+    left.retainAll(fix.effects());
     assertEquals(new TreeSet<>(), left);
   }
 
@@ -100,7 +100,7 @@ class ConsequenceTest {
    */
   private static Map<String, String> causesOfErrors(SortedMap<String, String> texts)
       throws IOException {
-    return new RuleCase(texts, SeedCase.read().intent(), new TreeSet<>())
+    return new RuleCase(texts, SeedCase.read().context(), new TreeSet<>())
         .findings().stream()
             .filter(finding -> finding.severity() == Severity.ERROR)
             .collect(Collectors.toMap(
@@ -138,7 +138,7 @@ class ConsequenceTest {
   void summaryCountsRootCauses() throws IOException {
     LintRun run = newLintRun();
     Bundles.lint(
-        run, Bundles.of(SeedCase.read().texts(), SeedCase.read().intent()), LintSettings.DEFAULT);
+        run, Bundles.of(SeedCase.read().texts(), SeedCase.read().context()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     assertEquals("20 errors (12 causes), 29 warnings, 14 infos in 5 files", report.summary());
     assertEquals(
@@ -165,7 +165,7 @@ class ConsequenceTest {
         (file, text) -> text.replace(
             "\n  ssl.key:", "\n  # kafka-k3s:ignore KK1001 made elsewhere\n  ssl.key:"));
     LintRun run = newLintRun();
-    Bundles.lint(run, Bundles.of(texts, SeedCase.read().intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(texts, SeedCase.read().context()), LintSettings.DEFAULT);
     assertEquals(
         "19 errors (12 causes), 29 warnings, 14 infos in 5 files; 1 suppressed",
         run.finish(LintSettings.DEFAULT).summary());

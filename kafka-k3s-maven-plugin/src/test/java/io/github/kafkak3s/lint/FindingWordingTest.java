@@ -29,13 +29,14 @@ class FindingWordingTest {
       KK5017 | bad-port-of-kafka-behind-traefik | advertise kafka.example.com:443
       KK6002 | bad-limit-of-a-topic | set retention.bytes=2576351232 and segment.bytes=858783744
       """)
-  void consequenceAndHelpMatchTheCase(String id, String name, String words) throws IOException {
+  void consequenceAndHelpMatchTheCase(String id, String name, String expectedText)
+      throws IOException {
     Finding finding = RuleCases.of(id).get(name).findings().stream()
         .filter(each -> each.rule().id().equals(id))
         .findFirst()
         .orElseThrow();
     String said = finding.consequence() + "\n" + finding.help();
-    assertTrue(said.contains(words), said);
+    assertTrue(said.contains(expectedText), said);
   }
 
   /** Each row replaces one string in the manifests of a healthy three-node cluster. */
@@ -57,7 +58,7 @@ class FindingWordingTest {
     SortedMap<String, String> texts = new TreeMap<>(base.texts());
     texts.replaceAll((file, text) -> text.replace(from, to.replace("\\n", "\n")));
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
-    Bundles.lint(run, Bundles.of(texts, base.intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(texts, base.context()), LintSettings.DEFAULT);
     String last =
         ProofText.lines(run.finish(LintSettings.DEFAULT).proofs().get(0)).get(0);
     assertEquals(line, last.replaceFirst(".*?controllers\\):? ", ""));

@@ -93,7 +93,7 @@ class LintRunTest {
         List.of("a/kafka.yaml:8 KK7004 warning", "a/kafka.yaml:11 KK9001 error"),
         formatFindings(report));
     assertEquals(Map.of(ERROR, 1, WARNING, 1, INFO, 0), report.counts());
-    assertEquals(1, report.causes());
+    assertEquals(1, report.rootCauseCount());
     assertTrue(report.isFailure());
     assertEquals("1 error, 1 warning, 0 infos in 1 file", report.summary());
     assertEquals("apps StatefulSet kafka", report.findings().get(0).identity().object());

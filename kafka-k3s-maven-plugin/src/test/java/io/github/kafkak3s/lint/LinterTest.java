@@ -38,7 +38,7 @@ class LinterTest {
   private record StubRule(
       Rule rule,
       boolean isPerValue,
-      List<Precedence> precedes,
+      List<Precedence> supersededRules,
       List<String> causes,
       Consumer<Reporter> reports) {
     StubRule(String id, Consumer<Reporter> reports) {
@@ -50,15 +50,15 @@ class LinterTest {
     }
 
     StubRule perValue() {
-      return new StubRule(rule, true, precedes, causes, reports);
+      return new StubRule(rule, true, supersededRules, causes, reports);
     }
 
-    StubRule superseding(String other) {
-      return new StubRule(rule, isPerValue, List.of(Precedence.parse(other)), causes, reports);
+    StubRule superseding(String ruleId) {
+      return new StubRule(rule, isPerValue, List.of(Precedence.parse(ruleId)), causes, reports);
     }
 
     StubRule causedBy(String cause) {
-      return new StubRule(rule, isPerValue, precedes, List.of(cause), reports);
+      return new StubRule(rule, isPerValue, supersededRules, List.of(cause), reports);
     }
 
     ListedRule toListedRule() {
@@ -66,9 +66,9 @@ class LinterTest {
           rule,
           rule.severity(),
           isPerValue,
-          precedes,
+          supersededRules,
           causes,
-          OwnOutput.SAME,
+          GeneratedOutputPolicy.DEFAULT,
           (bundle, reporter) -> reports.accept(reporter));
     }
   }

@@ -37,12 +37,16 @@ import java.util.TreeSet;
  * @param rule the id of the rule under test
  * @param name the description of the mutation
  * @param base the name of the base bundle
- * @param intent the lint context settings that differ from the base, with markers, as in a
+ * @param contextSettings the lint context settings that differ from the base, with markers, as in a
  *     {@link RuleCase}
  * @param edits the edits by file name, with null for a deleted file
  */
 record Mutation(
-    String rule, String name, String base, String intent, Map<String, List<String>> edits) {
+    String rule,
+    String name,
+    String base,
+    String contextSettings,
+    Map<String, List<String>> edits) {
   /** Reads the mutations of one rule from its case file. */
   static List<Mutation> read(Path file) throws IOException {
     String rule = file.getFileName().toString().replace(".txt", "");
@@ -78,22 +82,23 @@ record Mutation(
   }
 
   /** Returns the base bundle with this mutation's lint context applied. */
-  MutationBase withContext(MutationBase good) throws IOException {
+  MutationBase withContext(MutationBase baseBundle) throws IOException {
     return new MutationBase(
-        good.texts(),
-        RuleCase.intent(RuleCase.stripIntentMarkers(intent, new TreeSet<>()), good.intent()));
+        baseBundle.texts(),
+        RuleCase.parseContext(
+            RuleCase.stripIntentMarkers(contextSettings, new TreeSet<>()), baseBundle.context()));
   }
 
   /**
    * Applies the edits to the base bundle and returns the resulting case with its expected findings.
    */
-  RuleCase applyTo(MutationBase placed) {
-    SortedMap<String, String> texts = new TreeMap<>(placed.texts());
+  RuleCase applyTo(MutationBase baseBundle) {
+    SortedMap<String, String> texts = new TreeMap<>(baseBundle.texts());
     edits.forEach((file, lines) -> texts.compute(
         file,
         (name, text) -> lines == null ? null : LineEdits.apply(text == null ? "" : text, lines)));
-    RuleCase spoilt = RuleCase.of(texts, placed.intent());
-    RuleCase.stripIntentMarkers(intent, spoilt.expected());
+    RuleCase spoilt = RuleCase.of(texts, baseBundle.context());
+    RuleCase.stripIntentMarkers(contextSettings, spoilt.expected());
     return spoilt;
   }
 }

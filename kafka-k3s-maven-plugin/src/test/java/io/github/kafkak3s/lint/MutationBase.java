@@ -18,15 +18,15 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>the {@link GoodBundles}, with {@code intent.properties} as in a {@link RuleCase}
- *   <li>a short file {@code lint/bases/<name>.yaml} for single-rule cases, which is loaded as {@code
- *       kafka.yaml}
+ *   <li>a short file {@code lint/bases/<name>.yaml} for single-rule cases, which is loaded as
+ *       {@code kafka.yaml}
  *   <li>a golden bundle
  * </ul>
  *
  * @param texts the manifests by file name
- * @param intent the lint context, such as the target nodes
+ * @param context the lint context, such as the target nodes
  */
-record MutationBase(SortedMap<String, String> texts, LintContext intent) {
+record MutationBase(SortedMap<String, String> texts, LintContext context) {
   private static final String SOURCE = "kafka.yaml";
 
   static MutationBase read(String name) throws IOException {
@@ -44,7 +44,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext intent) {
     if (texts.remove(SOURCE) != null) {
       texts.putAll(compileManifests(file.resolveSibling(name)));
     }
-    return new MutationBase(texts, given.intent());
+    return new MutationBase(texts, given.context());
   }
 
   private static SortedMap<String, String> compileManifests(Path directory) {
@@ -57,7 +57,7 @@ record MutationBase(SortedMap<String, String> texts, LintContext intent) {
   }
 
   /** Lints the given manifests in this bundle's context. */
-  List<ObjectFinding> lint(SortedMap<String, String> others) {
-    return Bundles.check(ListedRule.all(), Bundles.of(others, intent));
+  List<ObjectFinding> lint(SortedMap<String, String> manifests) {
+    return Bundles.check(ListedRule.all(), Bundles.of(manifests, context));
   }
 }

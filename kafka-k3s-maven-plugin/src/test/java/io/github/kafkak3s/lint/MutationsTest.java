@@ -27,13 +27,13 @@ import org.junit.jupiter.api.TestFactory;
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK2101}.
  */
 class MutationsTest {
-  private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
+  private static final String RULE_FILTER = System.getProperty("kafka-k3s.rule", "");
 
   /**
    * The expected warnings of each valid base bundle. The bundles have these weaknesses on purpose,
    * so that mutation test cases can build on them.
    */
-  private static final Map<String, List<String>> ACCEPTED = Map.of(
+  private static final Map<String, List<String>> ACCEPTED_WARNINGS = Map.of(
       "combined", List.of("KK3507", "KK8001"),
       "command", List.of("KK2116"),
       "dedicated", List.of("KK3507", "KK8001"),
@@ -47,7 +47,7 @@ class MutationsTest {
         .map(name -> dynamicTest(name, () -> {
           MutationBase base = MutationBase.read(name);
           assertEquals(
-              ACCEPTED.getOrDefault(name, List.of()),
+              ACCEPTED_WARNINGS.getOrDefault(name, List.of()),
               base.lint(base.texts()).stream()
                   .filter(hit -> hit.finding().severity() != Severity.INFO)
                   .map(ObjectFinding::ruleId)
@@ -66,18 +66,19 @@ class MutationsTest {
       givens.put(name, base.lint(base.texts()));
     }
     return RuleCases.mutations().stream()
-        .filter(mutation -> ONLY.isEmpty() || ONLY.equals(mutation.rule()))
+        .filter(mutation -> RULE_FILTER.isEmpty() || RULE_FILTER.equals(mutation.rule()))
         .map(each -> dynamicTest(
             each.rule() + " " + each.name(),
             () -> check(each, bases.get(each.base()), givens.get(each.base()))));
   }
 
-  private static void check(Mutation mutation, MutationBase good, List<ObjectFinding> before)
+  private static void check(Mutation mutation, MutationBase baseBundle, List<ObjectFinding> before)
       throws IOException {
-    MutationBase base = mutation.withContext(good);
+    MutationBase base = mutation.withContext(baseBundle);
     RuleCase spoilt = mutation.applyTo(base);
     assertTrue(
-        !mutation.intent().isEmpty() || !spoilt.texts().equals(base.texts()), "nothing is edited");
+        !mutation.contextSettings().isEmpty() || !spoilt.texts().equals(base.texts()),
+        "nothing is edited");
     assertTrue(
         spoilt.expected().stream().anyMatch(mark -> mark.contains(" " + mutation.rule() + " ")),
         "no marker of " + mutation.rule());
@@ -85,7 +86,8 @@ class MutationsTest {
     List<ObjectFinding> given = new ArrayList<>(before);
     // Remove the findings that existed before the mutation. Insertions shift later JSON pointers,
     // so match by exact location first, and then by rule, severity and object alone.
-    remove(given, come, hit -> identity(hit) + Fingerprint.relativePointerOf(hit) + hit.about());
+    remove(
+        given, come, hit -> identity(hit) + Fingerprint.relativePointerOf(hit) + hit.valueName());
     remove(given, come, MutationsTest::identity);
     assertEquals(
         String.join("\n", spoilt.expected()),
@@ -96,14 +98,20 @@ class MutationsTest {
         () -> come.stream().map(hit -> hit.finding() + "\n").collect(Collectors.joining()));
   }
 
-  static String identity(ObjectFinding hit) {
+  static String identity(ObjectFinding finding) {
     return String.join(
-        " ", hit.ruleId(), hit.finding().severity().label(), Fingerprint.objectIdOf(hit), "");
+        " ",
+        finding.ruleId(),
+        finding.finding().severity().label(),
+        Fingerprint.objectIdOf(finding),
+        "");
   }
 
   static void remove(
-      List<ObjectFinding> given, List<ObjectFinding> from, Function<ObjectFinding, String> key) {
-    given.removeIf(old -> {
+      List<ObjectFinding> baseFindings,
+      List<ObjectFinding> from,
+      Function<ObjectFinding, String> key) {
+    baseFindings.removeIf(old -> {
       int at = 0;
       while (at < from.size() && !key.apply(from.get(at)).equals(key.apply(old))) {
         at++;

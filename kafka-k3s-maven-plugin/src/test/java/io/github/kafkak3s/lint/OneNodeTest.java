@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Tests the console output for hand-written, single-node test clusters. The expected error must
- * come first, with few other findings. The cases are in {@code lint/one-node.txt}, in the {@link
- * Mutation} format.
+ * come first, with few other findings. The cases are in {@code lint/one-node.txt}, in the
+ * {@link Mutation} format.
  */
 class OneNodeTest {
   private static final int MAX_SHOWN = 3;
@@ -37,7 +37,7 @@ class OneNodeTest {
         : MutationBase.read(mutation.base());
     RuleCase made = mutation.applyTo(mutation.withContext(base));
     LintRun run = new LintRun(ListedRule.all(), LocalDate.of(2027, 1, 1), Baseline.none(), false);
-    Bundles.lint(run, Bundles.of(made.texts(), made.intent()), LintSettings.DEFAULT);
+    Bundles.lint(run, Bundles.of(made.texts(), made.context()), LintSettings.DEFAULT);
     LintReport report = run.finish(LintSettings.DEFAULT);
     LintConsole console = new LintConsole(report, "", name -> Optional.empty(), false, "");
     List<String> shown = console.lines().stream()

@@ -145,7 +145,7 @@ class RandomKustomizationsTest {
       Path directory = root.resolve("of-" + seed);
       new Input(seed, new Random(seed)).write(directory);
       Kustomize.Output real = Kustomize.build(directory.resolve("prod"));
-      rejected += real.exit() == 0 ? 0 : 1;
+      rejected += real.exitCode() == 0 ? 0 : 1;
       ManifestSet set =
           Manifests.read(directory.resolve("prod"), "prod", new Findings()).get(0);
       ManifestModel bundle = ManifestModel.of(set, LintContext.NONE, Bundles.CATALOGUES);
@@ -159,7 +159,7 @@ class RandomKustomizationsTest {
       String input = seed + ": " + Files.readString(directory.resolve("prod/kustomization.yaml"))
           + Files.readString(directory.resolve("prod/more.yaml"))
           + Files.readString(directory.resolve("base/kustomization.yaml"));
-      if (errors.isEmpty() != (real.exit() == 0)) {
+      if (errors.isEmpty() != (real.exitCode() == 0)) {
         differences.add(input + errors + "\n" + real.err());
       } else if (errors.isEmpty()) {
         Map<String, Object> followed = new TreeMap<>();

@@ -27,7 +27,7 @@ class RefusedBundlesTest {
       String id = line.substring(0, line.indexOf(':'));
       SortedMap<String, RuleCase> cases = RuleCases.of(id);
       for (String name : line.substring(id.length() + 2).split(" ")) {
-        if (cases.containsKey(name) && !isRefused(id, cases.get(name))) {
+        if (cases.containsKey(name) && !isRejected(id, cases.get(name))) {
           accepted.add(id + " " + name);
         }
       }
@@ -35,8 +35,8 @@ class RefusedBundlesTest {
     assertEquals(List.of(), accepted);
   }
 
-  private static boolean isRefused(String id, RuleCase ruleCase) {
-    LintContext given = ruleCase.intent();
+  private static boolean isRejected(String id, RuleCase ruleCase) {
+    LintContext given = ruleCase.context();
     LintContext ours = new LintContext(
         given.nodes(),
         given.kubernetes(),

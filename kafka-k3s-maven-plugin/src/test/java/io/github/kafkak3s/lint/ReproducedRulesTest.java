@@ -45,7 +45,7 @@ class ReproducedRulesTest {
   private static final String ADVICE = "advice only; nothing fails";
 
   /** The reason why a rule category has no test, keyed by the first two digits of the rule ID. */
-  private static final Map<String, String> AREAS = Map.of(
+  private static final Map<String, String> REASONS_BY_AREA = Map.of(
       "00", "checks kafka.yaml only",
       "10", KUBERNETES,
       "31", "checks declared topics and users",
@@ -57,7 +57,7 @@ class ReproducedRulesTest {
       "90", "the behaviour comes from Kubernetes or a GitOps controller");
 
   /** The reason why an individual rule has no test, which overrides the reason for its category. */
-  private static final Map<String, String> RULES = Map.of(
+  private static final Map<String, String> REASONS_BY_RULE = Map.of(
       "KK2104", "depends on the pod's DNS search domains",
       "KK2105", ADVICE,
       "KK2114", KUBERNETES,
@@ -82,8 +82,8 @@ class ReproducedRulesTest {
   }
 
   private static Optional<String> reason(String rule) {
-    return Optional.ofNullable(RULES.get(rule))
-        .or(() -> Optional.ofNullable(AREAS.get(rule.substring(2, 4))));
+    return Optional.ofNullable(REASONS_BY_RULE.get(rule))
+        .or(() -> Optional.ofNullable(REASONS_BY_AREA.get(rule.substring(2, 4))));
   }
 
   private static String renderPage() {
@@ -150,7 +150,7 @@ class ReproducedRulesTest {
         .toList();
     assertEquals(List.of(), neither);
     List<String> both =
-        RULES.keySet().stream().filter(cases::containsKey).sorted().toList();
+        REASONS_BY_RULE.keySet().stream().filter(cases::containsKey).sorted().toList();
     assertEquals(List.of(), both);
   }
 

@@ -35,19 +35,20 @@ import java.util.stream.Stream;
  * guarantees such as {@code guarantee.writes.nodeFailures=1}.
  *
  * @param texts the manifests without markers
- * @param intent the lint context
+ * @param context the lint context
  * @param expected the marked findings, in the format of {@link #formatFinding}
  */
-record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<String> expected) {
-  private static final String INTENT = "intent.properties";
+record RuleCase(SortedMap<String, String> texts, LintContext context, SortedSet<String> expected) {
+  private static final String CONTEXT_FILE = "intent.properties";
 
   /** Creates a case from a directory's files, which may include {@code intent.properties}. */
   static RuleCase read(SortedMap<String, String> files) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>(files);
     SortedSet<String> expected = new TreeSet<>();
-    String said =
-        texts.containsKey(INTENT) ? stripIntentMarkers(texts.remove(INTENT), expected) : "";
-    return of(texts, intent(said, LintContext.NONE), expected);
+    String said = texts.containsKey(CONTEXT_FILE)
+        ? stripIntentMarkers(texts.remove(CONTEXT_FILE), expected)
+        : "";
+    return of(texts, parseContext(said, LintContext.NONE), expected);
   }
 
   /** Creates a case by extracting the markers from the given files. */
@@ -63,9 +64,9 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
   }
 
   /** Parses a lint context. Settings that the text omits are taken from the given context. */
-  static LintContext intent(String text, LintContext given) throws IOException {
+  static LintContext parseContext(String text, LintContext defaults) throws IOException {
     if (text.isEmpty()) {
-      return given;
+      return defaults;
     }
     Properties properties = new Properties();
     properties.load(new StringReader(text));
@@ -75,12 +76,12 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         nodes
             .map(each -> LintContext.parseNodes(each).orElseThrow())
             .or(() -> hosts.map(RuleCase::parseHosts))
-            .or(given::nodes),
-        Optional.ofNullable(properties.getProperty("kubernetes")).or(given::kubernetes),
-        Optional.ofNullable(properties.getProperty("loadBalancer")).or(given::loadBalancer),
-        given.release(),
-        given.secrets(),
-        given.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
+            .or(defaults::nodes),
+        Optional.ofNullable(properties.getProperty("kubernetes")).or(defaults::kubernetes),
+        Optional.ofNullable(properties.getProperty("loadBalancer")).or(defaults::loadBalancer),
+        defaults.release(),
+        defaults.secrets(),
+        defaults.isGenerated() || Boolean.parseBoolean(properties.getProperty("ours")),
         parseGuarantees(text),
         Optional.empty());
   }
@@ -89,7 +90,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
    * Strips the markers from {@code intent.properties} text and adds them to the expected findings.
    */
   static String stripIntentMarkers(String text, SortedSet<String> expected) {
-    return stripMarkers(INTENT, text, expected);
+    return stripMarkers(CONTEXT_FILE, text, expected);
   }
 
   /**
@@ -112,8 +113,8 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
         !words.contains("tainted"));
   }
 
-  private static Optional<String> value(List<String> words, String name) {
-    return words.stream()
+  private static Optional<String> value(List<String> tokens, String name) {
+    return tokens.stream()
         .filter(word -> word.startsWith(name + "="))
         .map(word -> word.substring(name.length() + 1))
         .findFirst();
@@ -129,7 +130,7 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
             Guarantee.Promise.valueOf(words[1].toUpperCase(Locale.ROOT)),
             words[2].equals("nodeFailures") ? Guarantee.Domain.NODE : Guarantee.Domain.ZONE,
             Integer.parseInt(words[3]),
-            new Place(INTENT, i + 1, 1, "/" + words[1] + "/" + words[2])));
+            new Place(CONTEXT_FILE, i + 1, 1, "/" + words[1] + "/" + words[2])));
       }
     }
     return guarantees;
@@ -152,18 +153,18 @@ record RuleCase(SortedMap<String, String> texts, LintContext intent, SortedSet<S
     return bare.toString();
   }
 
-  private static String withSeverity(String mark) {
-    String[] words = mark.split(" ");
+  private static String withSeverity(String marker) {
+    String[] words = marker.split(" ");
     if (words.length > 2) {
-      return mark;
+      return marker;
     }
     Severity severity = RuleTable.rule(words[1]).severity();
-    return mark + " " + severity.label();
+    return marker + " " + severity.label();
   }
 
   /** Runs all rules on the case and returns their findings. */
   List<Finding> findings() {
-    return Bundles.check(ListedRule.all(), Bundles.of(texts, intent)).stream()
+    return Bundles.check(ListedRule.all(), Bundles.of(texts, context)).stream()
         .map(ObjectFinding::finding)
         .toList();
   }

@@ -50,7 +50,7 @@ public final class RuleCases {
         }
         RuleCase made = each.applyTo(each.withContext(bases.get(each.base())));
         cases.put(each.name(), made);
-        bases.put(each.name(), new MutationBase(made.texts(), made.intent()));
+        bases.put(each.name(), new MutationBase(made.texts(), made.context()));
       }
     }
     if (Files.isDirectory(CaseFiles.groupDirectory(GROUP).resolve(id))) {

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.TestFactory;
  * <p>To test a single rule, run with {@code -Dkafka-k3s.rule=KK3101}.
  */
 class RuleCasesTest {
-  private static final String ONLY = System.getProperty("kafka-k3s.rule", "");
+  private static final String RULE_FILTER = System.getProperty("kafka-k3s.rule", "");
   private static final Pattern UNFORMATTED = Pattern.compile("%([0-9]\\$)?s");
 
   @TestFactory
   Stream<DynamicTest> ruleReportsExactlyItsMarkers() throws IOException {
     Stream.Builder<DynamicTest> tests = Stream.builder();
     for (String id : RuleCases.ids()) {
-      if (ONLY.isEmpty() || ONLY.equals(id)) {
+      if (RULE_FILTER.isEmpty() || RULE_FILTER.equals(id)) {
         RuleCases.of(id)
             .forEach((name, each) ->
                 tests.add(dynamicTest(id + " " + name, () -> check(id, name, each))));

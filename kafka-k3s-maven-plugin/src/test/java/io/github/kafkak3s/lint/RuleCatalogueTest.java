@@ -38,7 +38,7 @@ class RuleCatalogueTest {
       List.of("## Problem", "## Example", "## What happens", "## Fix", "## When to suppress");
 
   /** Matches a class that implements LintRule or one of its subinterfaces. */
-  private static final Pattern IS_RULE = Pattern.compile("class \\w+ implements \\w*Rule\\b");
+  private static final Pattern RULE_CLASS = Pattern.compile("class \\w+ implements \\w*Rule\\b");
 
   /** The optional keys in the front matter of a rule page. */
   private static final Set<String> OPTIONAL_KEYS = Set.of(
@@ -63,7 +63,7 @@ class RuleCatalogueTest {
       rule.oldSlugs().forEach(old -> assertTrue(names.add(old), old));
       assertTrue(rule.impact() != Impact.NONE || rule.severity() == Severity.INFO, rule.id());
       assertTrue(!rule.summary().isBlank() && !rule.summary().endsWith("."), rule.id());
-      for (String word : row.more().keySet()) {
+      for (String word : row.extraKeys().keySet()) {
         assertTrue(
             OPTIONAL_KEYS.contains(word),
             "%s: \"%s\" is not one of %s".formatted(rule.id(), word, OPTIONAL_KEYS));
@@ -78,7 +78,7 @@ class RuleCatalogueTest {
       String page = Files.readString(PAGES.resolve(row.rule().pageFileName()));
       Map<String, Object> head = new Yaml().load(page.split("(?m)^---$")[1]);
       assertEquals(row.rule().summary(), head.get("summary"));
-      row.more()
+      row.extraKeys()
           .forEach((key, value) -> assertEquals(value.isEmpty() ? true : value, head.get(key)));
     }
   }
@@ -159,7 +159,7 @@ class RuleCatalogueTest {
   void precedenceAndCausesReferToExistingRules() {
     for (ListedRule rule : ListedRule.all()) {
       Set<String> others = new HashSet<>(rule.causes());
-      rule.precedes().forEach(each -> others.add(each.ruleId()));
+      rule.supersededRules().forEach(each -> others.add(each.ruleId()));
       others.forEach(
           id -> assertTrue(RuleTable.find(id).isPresent(), rule.rule().id() + id));
     }
@@ -179,7 +179,7 @@ class RuleCatalogueTest {
     Map<String, Set<String>> superseded = new HashMap<>();
     for (ListedRule rule : ListedRule.all()) {
       Set<String> ids = new HashSet<>();
-      rule.precedes().forEach(each -> ids.add(each.ruleId()));
+      rule.supersededRules().forEach(each -> ids.add(each.ruleId()));
       superseded.put(rule.rule().id(), ids);
     }
     // Repeatedly drop the rules that supersede none of the remaining rules. Any rule that is left
@@ -196,7 +196,7 @@ class RuleCatalogueTest {
     Set<String> left = new TreeSet<>();
     try (Stream<Path> files = Files.walk(classes)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
-        if (IS_RULE.matcher(Files.readString(file)).find()) {
+        if (RULE_CLASS.matcher(Files.readString(file)).find()) {
           String name = classes.relativize(file).toString().replaceAll("[/\\\\]", ".");
           left.add(name.substring(0, name.length() - ".java".length()));
         }

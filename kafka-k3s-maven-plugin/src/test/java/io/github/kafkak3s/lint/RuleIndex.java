@@ -90,7 +90,7 @@ public final class RuleIndex {
     return !row.check().isEmpty()
         && (row.rule().severity() == Severity.ERROR
             || RuleCases.of(row.rule().id()).values().stream()
-                .filter(each -> !each.intent().isGenerated())
+                .filter(each -> !each.context().isGenerated())
                 .anyMatch(each -> each.expected().stream().anyMatch(line -> line.endsWith(mark))));
   }
 

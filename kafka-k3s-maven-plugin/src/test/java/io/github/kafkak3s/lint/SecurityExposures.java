@@ -15,7 +15,7 @@ final class SecurityExposures {
   private SecurityExposures() {}
 
   static Set<String> of(RuleCase ruleCase) {
-    ManifestModel bundle = Bundles.of(ruleCase.texts(), ruleCase.intent()).bundle();
+    ManifestModel bundle = Bundles.of(ruleCase.texts(), ruleCase.context()).bundle();
     Set<String> open = new TreeSet<>();
     for (KafkaNode node : bundle.firstNodes()) {
       String name = node.podName();

@@ -74,11 +74,11 @@ class SeedVariantsTest {
   }
 
   private static Map<String, String> reformatSeedFiles(
-      Function<YamlNode, String> form, String extension) throws IOException {
+      Function<YamlNode, String> formatter, String extension) throws IOException {
     Map<String, String> texts = new TreeMap<>();
     seed()
         .forEach((file, text) ->
-            texts.put(file.replace(".yaml", extension), form.apply(document(file, text))));
+            texts.put(file.replace(".yaml", extension), formatter.apply(document(file, text))));
     return texts;
   }
 
@@ -231,10 +231,11 @@ class SeedVariantsTest {
    *
    * @param edits triples of file name, old text and new text. To create a file, leave the old text
    *     empty
-   * @param gone the rules whose findings disappear
-   * @param added the new findings, each given as a rule ID and a severity
+   * @param resolvedRules the rules whose findings disappear
+   * @param newFindings the new findings, each given as a rule ID and a severity
    */
-  private record DefectFix(String name, List<String> edits, List<String> gone, List<String> added) {
+  private record DefectFix(
+      String name, List<String> edits, List<String> resolvedRules, List<String> newFindings) {
     DefectFix(String name, String file, String from, String to, String... gone) {
       this(name, List.of(file, from, to), List.of(gone), List.of());
     }
@@ -282,7 +283,7 @@ class SeedVariantsTest {
 """;
 
   private static DefectFix fixAddingVariable(
-      String name, String value, String come, String... gone) {
+      String name, String value, String newFinding, String... resolvedRules) {
     String behind = "        volumeMounts:\n        - name: config\n";
     return new DefectFix(
         name,
@@ -290,13 +291,17 @@ class SeedVariantsTest {
             STATEFUL_SET,
             behind,
             "        - name: " + name + "\n          value: \"" + value + "\"\n" + behind),
-        List.of(gone),
-        come.isEmpty() ? List.of() : List.of(come));
+        List.of(resolvedRules),
+        newFinding.isEmpty() ? List.of() : List.of(newFinding));
   }
 
-  private static DefectFix fixAddingPodFields(String name, String lines, String... gone) {
+  private static DefectFix fixAddingPodFields(String name, String lines, String... resolvedRules) {
     return new DefectFix(
-        name, STATEFUL_SET, POD, POD.replace("      affinity", lines + "      affinity"), gone);
+        name,
+        STATEFUL_SET,
+        POD,
+        POD.replace("      affinity", lines + "      affinity"),
+        resolvedRules);
   }
 
   private static final List<DefectFix> FIXES = List.of(
@@ -451,15 +456,15 @@ class SeedVariantsTest {
     return FIXES.stream().map(mend -> dynamicTest(mend.name(), () -> check(mend)));
   }
 
-  private static void check(DefectFix mend) throws IOException {
+  private static void check(DefectFix fix) throws IOException {
     List<String> before = lintFindings(seed());
-    List<String> after = lintFindings(mend.texts());
+    List<String> after = lintFindings(fix.texts());
     List<String> gone = new ArrayList<>(before);
     after.forEach(gone::remove);
     List<String> come = new ArrayList<>(after);
     before.forEach(come::remove);
     assertEquals(
-        mend.gone() + " " + mend.added(),
+        fix.resolvedRules() + " " + fix.newFindings(),
         gone.stream().map(finding -> finding.substring(0, 6)).toList()
             + " "
             + come.stream()

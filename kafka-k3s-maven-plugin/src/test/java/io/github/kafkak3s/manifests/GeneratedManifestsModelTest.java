@@ -83,7 +83,7 @@ class GeneratedManifestsModelTest {
   void formatStepQueriesOtherControllersFirst() {
     ManifestModel bundle = TestModels.fromDirectory("bundles/smallest/deploy");
     for (KafkaNode node : bundle.nodes()) {
-      assertEquals(FormatCommand.By.SCRIPT, node.format().by());
+      assertEquals(FormatCommand.Formatter.SCRIPT, node.format().formatter());
       assertEquals(FormatCommand.Guard.CONTROLLERS, node.format().guard());
       assertEquals(22, node.format().clusterId().orElseThrow().length());
       assertFalse(node.format().isRandom());

@@ -70,7 +70,7 @@ class HandWrittenManifestsTest {
     assertTrue(node.effective()
         .withImageDefaults("listener.name.plain.scram-sha-256.sasl.jaas.config")
         .isPresent());
-    assertEquals(FormatCommand.By.IMAGE, node.format().by());
+    assertEquals(FormatCommand.Formatter.IMAGE, node.format().formatter());
     assertEquals(Optional.of("5L6g3nShT-eMCtK--X86sw"), node.format().clusterId());
     assertEquals(LogDirectory.Kind.CLAIM_TEMPLATE, node.logDirectories().get(0).kind());
     assertEquals(Optional.of("local-path"), node.logDirectories().get(0).storageClass());
@@ -203,7 +203,7 @@ class HandWrittenManifestsTest {
     assertEquals(Optional.of(5), node.nodeId());
     assertEquals(OptionOrigin.ARGUMENT, node.idOption().orElseThrow().origin());
     assertEquals(Optional.of("2"), node.effective().value("min.insync.replicas"));
-    assertEquals(FormatCommand.By.NOTHING, node.format().by());
+    assertEquals(FormatCommand.Formatter.NOTHING, node.format().formatter());
     assertEquals(
         "/conf/x/kafka.properties", node.propertiesFileInUse().orElseThrow().path());
   }
@@ -222,7 +222,7 @@ class HandWrittenManifestsTest {
     assertFalse(node.effective().lacks("process.roles"));
     assertEquals(Set.of(), node.roles());
     assertEquals(1, bundle.unknowns().size());
-    assertEquals(FormatCommand.By.UNKNOWN, node.format().by());
+    assertEquals(FormatCommand.Formatter.UNKNOWN, node.format().formatter());
   }
 
   @Test
@@ -331,7 +331,7 @@ class HandWrittenManifestsTest {
     assertEquals(List.of(), bundle.nodes());
     assertEquals(
         "what is generated from Kafka orders (kafka.strimzi.io)",
-        bundle.unknowns().get(0).what());
+        bundle.unknowns().get(0).description());
   }
 
   @Test

@@ -17,7 +17,7 @@ class HostNamesTest {
    * Manifests in which the namespace, a Service and the StatefulSet are all named "kafka". One pod
    * also has its own Service.
    */
-  private static final String ONE_NAME = """
+  private static final String SAME_NAME_MANIFESTS = """
       apiVersion: v1
       kind: Service
       metadata: {name: kafka, namespace: kafka}
@@ -70,7 +70,7 @@ class HostNamesTest {
       spec: {clusterIP: None, selector: {app: registry}}
       """;
 
-  private static final ManifestModel BUNDLE = TestModels.fromYaml(ONE_NAME);
+  private static final ManifestModel BUNDLE = TestModels.fromYaml(SAME_NAME_MANIFESTS);
 
   private static String describeResolution(ResolvedHost host) {
     return host.kind()
@@ -174,7 +174,8 @@ class HostNamesTest {
 
   @Test
   void doesNotMistakeLocalDomainForNamespace() {
-    ManifestModel bundle = TestModels.fromYaml(ONE_NAME.replaceAll(", namespace: [a-z]+", ""));
+    ManifestModel bundle =
+        TestModels.fromYaml(SAME_NAME_MANIFESTS.replaceAll(", namespace: [a-z]+", ""));
     assertEquals("POD kafka-1", describeResolution(bundle.dns().resolve("kafka-1.kafka", "")));
     assertEquals(
         "POD kafka-1", describeResolution(bundle.dns().resolve("kafka-1.kafka.prod.svc", "")));
@@ -186,8 +187,9 @@ class HostNamesTest {
 
   @Test
   void infersClusterDomainFromManifests() {
-    String text = ONE_NAME + "---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: clients}\n"
-        + "data: {servers: 'kafka.kafka.svc.k8s.example.org:9092'}\n";
+    String text =
+        SAME_NAME_MANIFESTS + "---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: clients}\n"
+            + "data: {servers: 'kafka.kafka.svc.k8s.example.org:9092'}\n";
     ManifestModel bundle = TestModels.fromYaml(text);
     assertEquals(
         "kafka-1.kafka.kafka.svc.k8s.example.org",

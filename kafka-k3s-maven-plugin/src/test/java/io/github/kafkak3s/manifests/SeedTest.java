@@ -38,7 +38,7 @@ class SeedTest {
   }
 
   @Test
-  void everyPodHasTheSameId() {
+  void everyPodHasTheSameNodeId() {
     for (KafkaNode node : nodes) {
       assertEquals(Optional.of(1), node.nodeId());
       assertEquals(
@@ -123,7 +123,7 @@ class SeedTest {
 
   @Test
   void detectsMissingFormatStep() {
-    assertEquals(FormatCommand.By.NOTHING, nodes.get(0).format().by());
+    assertEquals(FormatCommand.Formatter.NOTHING, nodes.get(0).format().formatter());
   }
 
   @Test

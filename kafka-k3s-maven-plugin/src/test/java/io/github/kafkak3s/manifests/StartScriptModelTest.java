@@ -55,7 +55,7 @@ class StartScriptModelTest {
     assertEquals(OptionOrigin.SCRIPT, node.idOption().orElseThrow().origin());
     assertEquals(16, node.idOption().orElseThrow().definitionPlace().line());
     assertEquals(Optional.of("PLAINTEXT://0.0.0.0:9092"), node.effective().value("listeners"));
-    assertEquals(FormatCommand.By.IMAGE, node.format().by());
+    assertEquals(FormatCommand.Formatter.IMAGE, node.format().formatter());
     assertEquals(Optional.of("q1Sh-9_ISia_zwGINzRvyQ"), node.format().clusterId());
   }
 
@@ -106,7 +106,7 @@ class StartScriptModelTest {
         node.effective().withDefaults("log.dirs").orElseThrow().origin());
     assertEquals(
         13, node.effective().withDefaults("log.dirs").orElseThrow().keyPlace().line());
-    assertEquals(FormatCommand.By.SCRIPT, node.format().by());
+    assertEquals(FormatCommand.Formatter.SCRIPT, node.format().formatter());
     assertTrue(node.format().isRandom());
     assertEquals(FormatCommand.Guard.NONE, node.format().guard());
     assertEquals(17, node.format().place().line());
@@ -202,7 +202,7 @@ class StartScriptModelTest {
     assertEquals(1, bundle.unknowns().size());
     assertEquals(
         "the script /scripts/start.sh, which is not in the bundle",
-        bundle.unknowns().get(0).what());
+        bundle.unknowns().get(0).description());
   }
 
   @Test
@@ -223,14 +223,14 @@ class StartScriptModelTest {
     ManifestModel seed = TestModels.fromDirectory("lint/seed/manifests");
     ContainerRun copying = seed.nodes().get(0).runs().get(0);
     assertTrue(copying.isInit());
-    assertTrue(copying.runs().stream().allMatch(ScriptRun::isUnderstood));
+    assertTrue(copying.runs().stream().allMatch(ScriptRun::isFullyAnalyzed));
     assertEquals(
         "cp -r /etc/kafka/secrets/* /etc/kafka/secrets-data/",
         copying.runs().get(0).commands().get(0).text());
     assertEquals(31, copying.runs().get(0).commands().get(0).place().line());
   }
 
-  private static final String INTO_SHARED_CONFIG = """
+  private static final String SHARED_CONFIG_MANIFEST = """
       apiVersion: v1
       kind: Pod
       metadata: {name: kafka-3}
@@ -248,7 +248,7 @@ class StartScriptModelTest {
 
   @Test
   void entrypointReadsConfigWrittenByInitContainer() {
-    ManifestModel bundle = TestModels.fromYaml(INTO_SHARED_CONFIG.formatted(
+    ManifestModel bundle = TestModels.fromYaml(SHARED_CONFIG_MANIFEST.formatted(
         "busybox\n    command: [sh, -c, 'echo node.id=3 > /work/server.properties']"));
     assertEquals(List.of(Optional.of(3)), nodeIdsOf(bundle));
     assertTrue(bundle.nodes().get(0).effective().complete());
@@ -257,10 +257,10 @@ class StartScriptModelTest {
   @Test
   void configWrittenByUnknownImageIsUnknown() {
     ManifestModel bundle =
-        TestModels.fromYaml(INTO_SHARED_CONFIG.formatted("example/config-maker:1"));
+        TestModels.fromYaml(SHARED_CONFIG_MANIFEST.formatted("example/config-maker:1"));
     assertFalse(bundle.nodes().get(0).effective().complete());
     assertEquals(
         "the file /mnt/shared/config/server.properties, which is not in the bundle",
-        bundle.unknowns().get(0).what());
+        bundle.unknowns().get(0).description());
   }
 }

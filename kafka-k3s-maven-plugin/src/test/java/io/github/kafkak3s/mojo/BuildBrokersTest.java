@@ -22,10 +22,10 @@ class BuildBrokersTest {
   private final AtomicInteger closed = new AtomicInteger();
 
   @SuppressWarnings("deprecation")
-  private void registerBrokers(BuildBrokers kept, String subject) {
+  private void registerBrokers(BuildBrokers buildBrokers, String subject) {
     MavenSession session = new MavenSession(null, null, new DefaultMavenExecutionRequest(), null);
     BuildModule module = new BuildModule(new SystemStreamLog(), session, new MavenProject(), null);
-    kept.register(closed::incrementAndGet, subject, module);
+    buildBrokers.register(closed::incrementAndGet, subject, module);
   }
 
   @Test

@@ -181,10 +181,10 @@ class CheckInCiTest {
   }
 
   private static Map<String, String> withVariables(
-      Map<String, String> environment, String... more) {
+      Map<String, String> environment, String... namesAndValues) {
     Map<String, String> all = new LinkedHashMap<>(environment);
-    for (int i = 0; i < more.length; i += 2) {
-      all.put(more[i], more[i + 1]);
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      all.put(namesAndValues[i], namesAndValues[i + 1]);
     }
     return all;
   }

@@ -90,10 +90,11 @@ class DocsExamplesTest {
     "connect, drop: [ALL], drop: [], KK8009",
     "registry, runAsNonRoot: true, runAsNonRoot: false, KK8009"
   })
-  void reportsErrorsInEcosystemToolExamples(String name, String right, String wrong, String rule)
-      throws IOException {
+  void reportsErrorsInEcosystemToolExamples(
+      String name, String original, String replacement, String rule) throws IOException {
     Map<String, String> files = PageFiles.ofEcosystemTools();
-    files.computeIfPresent("apps/" + name + ".yaml", (file, text) -> text.replace(right, wrong));
+    files.computeIfPresent(
+        "apps/" + name + ".yaml", (file, text) -> text.replace(original, replacement));
     CaseFiles.replace(directory, files);
     LintReport report = lint(files.get("kafka.yaml"), new Findings(), ListedRule.all());
     assertTrue(

@@ -38,7 +38,7 @@ class FixCasesTest {
     return FixTask.createLinter(paths, options, file, "deploy");
   }
 
-  private static Fixes.Fixed fix(Path directory, String text) {
+  private static Fixes.FixResult fix(Path directory, String text) {
     return new Fixes("kafka.yaml", linter(directory)).fix(text);
   }
 
@@ -51,7 +51,7 @@ class FixCasesTest {
 
   private static void assertFixCase(Path directory) throws IOException {
     String before = Files.readString(directory.resolve("before.yaml")).replace("\r\n", "\n");
-    Fixes.Fixed fixed = fix(directory, before);
+    Fixes.FixResult fixed = fix(directory, before);
     if (directory.getFileName().toString().startsWith("nothing-")) {
       assertEquals(before, fixed.text());
       assertEquals(List.of(), fixed.findings());
@@ -64,9 +64,9 @@ class FixCasesTest {
     assertEquals(fixed.text().replace("\n", "\r\n"), fix(directory, windows).text());
   }
 
-  private static void assertIsClean(LintOutcome judgement, Fixes.Fixed fixed) {
-    assertTrue(judgement.isCompiled(), judgement.toString());
-    List<String> said = judgement.findings().stream()
+  private static void assertIsClean(LintOutcome outcome, Fixes.FixResult fixed) {
+    assertTrue(outcome.isCompiled(), outcome.toString());
+    List<String> said = outcome.findings().stream()
         .map(finding -> finding.rule().id() + finding.message())
         .toList();
     for (Finding finding : fixed.findings()) {

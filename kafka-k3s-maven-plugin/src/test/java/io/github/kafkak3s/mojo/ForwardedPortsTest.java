@@ -199,13 +199,13 @@ class ForwardedPortsTest {
         output::add);
   }
 
-  private static Properties loadClientProperties(Path file, Map<String, String> more)
+  private static Properties loadClientProperties(Path file, Map<String, String> extraProperties)
       throws IOException {
     Properties options = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       options.load(reader);
     }
-    options.putAll(more);
+    options.putAll(extraProperties);
     return options;
   }
 

@@ -49,7 +49,10 @@ class GitOpsPageTest {
             checkout,
             List.of(
                 new GitOpsPage.Cluster(
-                    "orders-prod", "orders", "infra/deploy/prod", GitOpsPage.decryption(SOPS)),
+                    "orders-prod",
+                    "orders",
+                    "infra/deploy/prod",
+                    GitOpsPage.fluxDecryptionLine(SOPS)),
                 new GitOpsPage.Cluster("orders-dev", "orders-dev", "infra/deploy/dev", "")))
         .fill(PAGE));
   }
@@ -95,8 +98,8 @@ class GitOpsPageTest {
                 "  decryption: {provider: sops, secretRef: {name: sops-gpg}}\n",
             "kind: Secret\nsops:\n  kms:\n    - arn: a\n  age: []\n",
                 "  decryption: {provider: sops}\n")
-        .forEach(
-            (text, expected) -> assertEquals(expected, GitOpsPage.decryption(List.of(text)), text));
+        .forEach((text, expected) ->
+            assertEquals(expected, GitOpsPage.fluxDecryptionLine(List.of(text)), text));
   }
 
   /**

@@ -1,13 +1,11 @@
 package io.github.kafkak3s.mojo;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import io.github.kafkak3s.CaseFiles;
 import io.github.kafkak3s.Golden;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.maven.plugin.descriptor.MojoDescriptor;

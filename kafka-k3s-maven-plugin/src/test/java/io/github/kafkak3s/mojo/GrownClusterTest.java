@@ -163,10 +163,10 @@ class GrownClusterTest {
     assertEquals(grown, commit(dedicatedRolesYaml(3, 3)));
   }
 
-  private void assertSurvives(String one, String three) throws IOException {
-    commit(one);
-    Compilation compilation = compile(three);
-    assertEquals(List.of(), rejectedRuleIds(three));
+  private void assertSurvives(String singleNodeYaml, String threeNodeYaml) throws IOException {
+    commit(singleNodeYaml);
+    Compilation compilation = compile(threeNodeYaml);
+    assertEquals(List.of(), rejectedRuleIds(threeNodeYaml));
     LintReport report = OwnOutputTest.lint(compilation, new Findings());
     assertEquals(
         List.of(),

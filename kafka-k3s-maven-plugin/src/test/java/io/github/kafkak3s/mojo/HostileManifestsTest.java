@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that manifests designed to exhaust the parser are either accepted or rejected with a
- * finding that has a source location, and that memory use grows linearly. {@code
- * -Dkafka-k3s.hostile=20} makes the inputs 20 times larger.
+ * finding that has a source location, and that memory use grows linearly.
+ * {@code -Dkafka-k3s.hostile=20} makes the inputs 20 times larger.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class HostileManifestsTest {
-  private static final int TIMES = Integer.getInteger("kafka-k3s.hostile", 1);
+  private static final int SCALE_FACTOR = Integer.getInteger("kafka-k3s.hostile", 1);
   private static final com.sun.management.ThreadMXBean THREADS =
       (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -146,7 +146,7 @@ class HostileManifestsTest {
   @Test
   void handlesHugeReplicaCount() throws IOException {
     for (String replicas : List.of("2147483647", "9".repeat(400))) {
-      assertHas("KK2103", lintAndListFindings(STATEFUL_SET.formatted(replicas, 1, VOTER)));
+      assertHasFinding("KK2103", lintAndListFindings(STATEFUL_SET.formatted(replicas, 1, VOTER)));
     }
   }
 
@@ -187,7 +187,7 @@ class HostileManifestsTest {
         """;
     String file = "  kafka-%s%s: |\n    node.id=%s\n    process.roles=broker\n"
         + "    controller.quorum.bootstrap.servers=quorum:9093\n";
-    assertHas(
+    assertHasFinding(
         "KK2101",
         lintAndAssertLinearAllocation(
             100,
@@ -199,7 +199,7 @@ class HostileManifestsTest {
   void scalesLinearlyWithManyVoters() throws IOException {
     IntFunction<String> voters =
         size -> concatenateParts(size, i -> i + "@kafka-" + i + ".kafka:9093,") + VOTER;
-    assertHas(
+    assertHasFinding(
         "KK2102",
         lintAndAssertLinearAllocation(
             1_000, size -> STATEFUL_SET.formatted(3, 1, voters.apply(size))));
@@ -208,7 +208,7 @@ class HostileManifestsTest {
   @Test
   void scalesLinearlyWithManyContainers() throws IOException {
     String container = "        - {name: c%s, image: busybox, env: [{name: A, value: b}]}\n";
-    assertHas(
+    assertHasFinding(
         "KK9002",
         lintAndAssertLinearAllocation(
             250,
@@ -221,7 +221,7 @@ class HostileManifestsTest {
     IntFunction<String> workload =
         i -> STATEFUL_SET.formatted(3, i, VOTER).replace("name: kafka\n", "name: kafka" + i + "\n")
             + "---\n";
-    assertHas(
+    assertHasFinding(
         "KK2101", lintAndAssertLinearAllocation(15, size -> concatenateParts(size, workload)));
   }
 
@@ -236,7 +236,7 @@ class HostileManifestsTest {
         "kafka-k3s:ignore "
       })
   void scalesLinearlyWithManySuppressions(String comment) throws IOException {
-    assertHas(
+    assertHasFinding(
         "KK1008",
         lintAndAssertLinearAllocation(
             500, size -> "kind: A #\n" + comment.repeat(size) + "\nb: 1\n"));
@@ -245,7 +245,7 @@ class HostileManifestsTest {
   @Test
   void scalesLinearlyWithManyPasswords() throws IOException {
     String configMap = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka}\ndata:\n  a: |\n";
-    assertHas(
+    assertHasFinding(
         "KK8016",
         lintAndAssertLinearAllocation(
             500,
@@ -281,7 +281,7 @@ class HostileManifestsTest {
         STATEFUL_SET.formatted(3, 1, VOTER),
         "kustomization.yaml",
         "resources: [a.yaml]\n" + lines[0] + ("\n" + lines[1]).repeat(200)));
-    assertHas(
+    assertHasFinding(
         "KK1015",
         report.findings().stream()
             .filter(finding -> finding.place().file().endsWith("kustomization.yaml"))
@@ -289,8 +289,8 @@ class HostileManifestsTest {
             .toList());
   }
 
-  private static void assertHas(String rule, List<String> found) {
-    assertTrue(found.stream().anyMatch(each -> each.endsWith(" " + rule)), found::toString);
+  private static void assertHasFinding(String rule, List<String> findings) {
+    assertTrue(findings.stream().anyMatch(each -> each.endsWith(" " + rule)), findings::toString);
   }
 
   /**
@@ -301,8 +301,8 @@ class HostileManifestsTest {
    */
   private List<String> lintAndAssertLinearAllocation(int size, IntFunction<String> text)
       throws IOException {
-    String small = text.apply(size * TIMES);
-    String large = text.apply(4 * size * TIMES);
+    String small = text.apply(size * SCALE_FACTOR);
+    String large = text.apply(4 * size * SCALE_FACTOR);
     lintAndListFindings(small);
     long before = allocatedBytes();
     lintAndListFindings(small);

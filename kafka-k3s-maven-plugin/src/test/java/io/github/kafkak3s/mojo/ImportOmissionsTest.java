@@ -35,7 +35,7 @@ class ImportOmissionsTest {
         "outside | type: LoadBalancer, ports: [{port: 9092}] | outside:9092",
         "events-bootstrap | ports: [{port: 80, targetPort: 9092}] | events-bootstrap:80"
       })
-  void namesServiceAddressesThatEnd(String name, String spec, String address) throws Exception {
+  void reportsRemovedServiceAddresses(String name, String spec, String address) throws Exception {
     write(
         "kafka.yaml",
         oneNode()
@@ -44,7 +44,7 @@ class ImportOmissionsTest {
   }
 
   @Test
-  void doesNotReportAddressThatStays() throws Exception {
+  void doesNotReportPreservedAddress() throws Exception {
     write("kafka.yaml", oneNode());
     assertFalse(importAsSingleLine().contains("has no Service for"));
   }
@@ -98,9 +98,10 @@ class ImportOmissionsTest {
         "--partitions 3 $MORE                      | further arguments",
         "--if-not-exists $MORE                     | further arguments"
       })
-  void reportsTopicArgumentsThatCannotBeEvaluated(String arguments, String named) throws Exception {
+  void reportsTopicArgumentsThatCannotBeEvaluated(String arguments, String expectedText)
+      throws Exception {
     write("kafka.yaml", oneNode() + topicJob("topics", arguments));
-    assertContains("please compare: " + named + " of the topic crossings");
+    assertContains("please compare: " + expectedText + " of the topic crossings");
   }
 
   @Test
@@ -158,9 +159,9 @@ class ImportOmissionsTest {
         "{name: KAFKA_PROCESS_ROLES, value: \"broker,controller\"} | {name: TZ, value: UTC}",
         VOTERS + "  | {name: KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS, value: \"localhost:9093\"}"
       })
-  void doesNotOfferQuorumPortToClients(String written, String other) throws Exception {
-    assertTrue(oneNode().contains(CONTROLLER_NAMES) && oneNode().contains(written));
-    write("kafka.yaml", oneNode().replace(CONTROLLER_NAMES, "").replace(written, other));
+  void doesNotOfferQuorumPortToClients(String original, String replacement) throws Exception {
+    assertTrue(oneNode().contains(CONTROLLER_NAMES) && oneNode().contains(original));
+    write("kafka.yaml", oneNode().replace(CONTROLLER_NAMES, "").replace(original, replacement));
     String text = importAsSingleLine();
     assertFalse(text.contains("9093"), text);
   }

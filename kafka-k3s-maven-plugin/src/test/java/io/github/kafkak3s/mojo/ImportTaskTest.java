@@ -84,13 +84,13 @@ class ImportTaskTest {
         "log.dirs=/var/lib/kafka/data      | log.dirs=/var/lib/kafka/logs\\n    metadata.log.dir=/tmp/m | directory of its own"
       })
   void reusesVolumesOnlyIfTheyHoldTheData(
-      String written, String other, String reason, @TempDir Path directory)
+      String original, String replacement, String reason, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String manifests = Files.readString(
         CaseFiles.groupDirectory("import").resolve("chart-above-image-volume/rendered.yaml"));
-    assertTrue(manifests.contains(written));
-    String text =
-        importAsSingleLine(manifests.replace(written, other.replace("\\n", "\n")), directory);
+    assertTrue(manifests.contains(original));
+    String text = importAsSingleLine(
+        manifests.replace(original, replacement.replace("\\n", "\n")), directory);
     boolean isReused = reason.isEmpty();
     assertEquals(isReused, text.contains("it reuses the disks"), text);
     assertEquals(isReused, text.contains("logDir:"), text);
@@ -149,15 +149,16 @@ class ImportTaskTest {
 
   @ParameterizedTest
   @CsvSource({"33, 33", "200, 200", "9092, 997"})
-  void largeReplicaCountDoesNotAffectOtherFields(int written, int imported, @TempDir Path directory)
+  void largeReplicaCountDoesNotAffectOtherFields(
+      int sourceReplicas, int importedReplicas, @TempDir Path directory)
       throws IOException, MojoFailureException {
     String pools = Files.readString(
             CaseFiles.groupDirectory("import").resolve("strimzi-pools/kafka.yaml"))
         .replaceFirst("(?s)(replicas: 3.*?replicas: )3", "$1PODS");
     assertEquals(
         importAsSingleLine(pools.replace("PODS", "7"), directory)
-            .replace("replicas: 7", "replicas: " + imported),
-        importAsSingleLine(pools.replace("PODS", String.valueOf(written)), directory));
+            .replace("replicas: 7", "replicas: " + importedReplicas),
+        importAsSingleLine(pools.replace("PODS", String.valueOf(sourceReplicas)), directory));
   }
 
   /** Returns the imported kafka.yaml as a single line, without comment markers. */

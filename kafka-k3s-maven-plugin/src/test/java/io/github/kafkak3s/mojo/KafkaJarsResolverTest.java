@@ -59,7 +59,8 @@ class KafkaJarsResolverTest {
     KafkaJars found = resolver(repositoryOf(jars), List.of()).resolve(release(version));
     assertEquals(names(jars), names(found.jars()));
     assertTrue(found.jars().stream().allMatch(Files::isRegularFile));
-    assertTrue(Files.exists(found.children().resolve("io/github/kafkak3s/brokers/local/child")));
+    assertTrue(
+        Files.exists(found.childClasses().resolve("io/github/kafkak3s/brokers/local/child")));
   }
 
   @Test

@@ -78,13 +78,13 @@ final class LintFuzzTarget {
   private final ManifestInputs inputs = new ManifestInputs();
   private final TextMutator kafkaYaml;
   private final TextMutator baselines = new TextMutator(
-      List.of("0123456789abcdef0123456789abcdef KK1001 a\n", "# a\n"), OddValues.WORDS);
+      List.of("0123456789abcdef0123456789abcdef KK1001 a\n", "# a\n"), OddValues.VALUES);
 
   LintFuzzTarget() throws IOException {
     for (Path directory : CaseFiles.cases("bundles")) {
       kafkaFiles.add(Files.readString(directory.resolve("kafka.yaml")));
     }
-    kafkaYaml = new TextMutator(kafkaFiles, OddValues.WORDS);
+    kafkaYaml = new TextMutator(kafkaFiles, OddValues.VALUES);
   }
 
   /** Lints the manifests generated from a fuzz input. The input also selects the report format. */
@@ -126,7 +126,7 @@ final class LintFuzzTarget {
 
   /** Lints every bundle in a directory tree and returns the file contents. */
   private SortedMap<String, String> lintBundles(
-      LintRun run, Path directory, LintContext intent, LintSettings settings) {
+      LintRun run, Path directory, LintContext lintContext, LintSettings settings) {
     Findings unreadable = new Findings();
     SortedMap<String, String> texts = new TreeMap<>();
     for (ManifestSource source : ManifestSource.find(directory, "", unreadable)) {
@@ -134,8 +134,9 @@ final class LintFuzzTarget {
       ManifestSet set = source.read(faults);
       source.files().keySet().forEach(file -> texts.put(file, UNREAD));
       texts.putAll(set.texts());
-      LintInput subject = new LintInput(ManifestModel.of(set, intent, catalogues), faults.sorted());
-      BundleFindings found = run.check(subject, Origin.ITSELF);
+      LintInput subject =
+          new LintInput(ManifestModel.of(set, lintContext, catalogues), faults.sorted());
+      BundleFindings found = run.check(subject, Origin.HAND_WRITTEN);
       run.add(found, settings);
       run.addProofs(found);
     }
@@ -144,9 +145,10 @@ final class LintFuzzTarget {
   }
 
   /** Lints a directory of manifests, and writes every report. */
-  LintReport lintManifests(Path directory, LintContext intent) {
+  LintReport lintManifests(Path directory, LintContext lintContext) {
     LintRun run = run(Baseline.none());
-    SortedMap<String, String> texts = lintBundles(run, directory, intent, LintSettings.DEFAULT);
+    SortedMap<String, String> texts =
+        lintBundles(run, directory, lintContext, LintSettings.DEFAULT);
     Set<Integer> all = IntStream.range(0, OUTPUTS).boxed().collect(Collectors.toSet());
     return finishAndVerify(run, texts, LintSettings.DEFAULT, all);
   }

@@ -61,8 +61,8 @@ class ManualPagesTest {
     "outside, external-access",
     "topics.md, topics"
   })
-  void resolvesAliasesAndFileNames(String given, String expected) {
-    assertEquals(expected, ManualPages.canonicalName(given));
+  void resolvesAliasesAndFileNames(String pageName, String expected) {
+    assertEquals(expected, ManualPages.canonicalName(pageName));
   }
 
   @Test

@@ -121,14 +121,14 @@ class OwnOutputTest {
     Golden.check(directory.resolve("lint-releases.txt"), said.toString());
   }
 
-  private static List<String> differences(List<String> usual, LintReport report) {
+  private static List<String> differences(List<String> expectedLines, LintReport report) {
     assertEquals(0, report.counts().get(Severity.ERROR), () -> report.findings().toString());
     List<String> found = report.findings().stream()
         .map(finding -> withoutNumbers(finding.toString()))
         .toList();
     return Stream.concat(
-            usual.stream().filter(line -> !found.contains(line)).map(line -> "- " + line),
-            found.stream().filter(line -> !usual.contains(line)).map(line -> "+ " + line))
+            expectedLines.stream().filter(line -> !found.contains(line)).map(line -> "- " + line),
+            found.stream().filter(line -> !expectedLines.contains(line)).map(line -> "+ " + line))
         .toList();
   }
 

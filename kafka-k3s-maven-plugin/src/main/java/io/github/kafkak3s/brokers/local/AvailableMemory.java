@@ -27,14 +27,14 @@ final class AvailableMemory {
   /**
    * Throws an exception if the cluster needs more memory than is available.
    *
-   * @param needed the total memory required, in MiB
-   * @param sum a breakdown of that total by process, for the error message
+   * @param requiredMib the total memory required, in MiB
+   * @param breakdown a breakdown of that total by process, for the error message
    * @param help a sentence that suggests a fix
    */
-  void requireAvailable(long needed, String sum, String help) throws LocalException {
-    if (availableMib() < needed) {
-      throw new LocalException("The cluster needs about " + needed + " MiB of memory (" + sum
-          + "), and this machine has " + availableMib() + " MiB left. " + help);
+  void requireAvailable(long requiredMib, String breakdown, String help) throws LocalException {
+    if (availableMib() < requiredMib) {
+      throw new LocalException("The cluster needs about " + requiredMib + " MiB of memory ("
+          + breakdown + "), and this machine has " + availableMib() + " MiB left. " + help);
     }
   }
 
@@ -73,14 +73,14 @@ final class AvailableMemory {
    * Parses the number in the first line that has the given prefix. Returns the default value if no
    * such line exists.
    */
-  private static long readNumber(Path file, String start, long otherwise) {
+  private static long readNumber(Path file, String prefix, long defaultValue) {
     return readLines(file).stream()
-        .filter(line -> line.startsWith(start))
-        .map(line -> line.substring(start.length()).replace("kB", "").strip())
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()).replace("kB", "").strip())
         .filter(text -> text.length() <= 18 && !text.isEmpty() && Digits.containsOnlyDigits(text))
         .map(Long::parseLong)
         .findFirst()
-        .orElse(otherwise);
+        .orElse(defaultValue);
   }
 
   private static List<String> readLines(Path file) {

@@ -32,7 +32,7 @@ import java.util.zip.CheckedOutputStream;
  */
 final class ClassArchive {
   private static final String SUFFIX = ".jsa";
-  private static final String UNFINISHED = ".tmp";
+  private static final String TEMP_SUFFIX = ".tmp";
   private static final int KEY_LENGTH = 20;
   private static final int MAX_ARCHIVES = 4;
   private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
@@ -53,9 +53,9 @@ final class ClassArchive {
    *
    * @param jars the class path and the archive directory
    * @param scratch a temporary directory that is deleted after this run
-   * @param isToBeRecorded whether to create an archive if none exists
+   * @param createIfMissing whether to create an archive if none exists
    */
-  ClassArchive(KafkaJars jars, Path scratch, boolean isToBeRecorded) {
+  ClassArchive(KafkaJars jars, Path scratch, boolean createIfMissing) {
     // Disable the archive if the class path contains a directory, because the JVM can only archive
     // classes from jars and would exit.
     this.directory =
@@ -64,7 +64,7 @@ final class ClassArchive {
     this.archive = directory.flatMap(this::findValidArchive);
     this.recorded = scratch.resolve("classes" + SUFFIX);
     this.isRecording =
-        new AtomicBoolean(directory.isEmpty() || archive.isPresent() || !isToBeRecorded);
+        new AtomicBoolean(directory.isEmpty() || archive.isPresent() || !createIfMissing);
   }
 
   /**
@@ -94,8 +94,8 @@ final class ClassArchive {
    * Finds an archive whose checksum is valid. The check is needed because the JVM crashes on a
    * truncated or corrupt archive.
    */
-  private Optional<Path> findValidArchive(Path place) {
-    for (Path each : listFilesByLastUse(place, SUFFIX)) {
+  private Optional<Path> findValidArchive(Path archiveDirectory) {
+    for (Path each : listFilesByLastUse(archiveDirectory, SUFFIX)) {
       String name = each.getFileName().toString();
       if (name.startsWith(key + "-")) {
         try {
@@ -113,8 +113,8 @@ final class ClassArchive {
     return Optional.empty();
   }
 
-  private String archiveFileName(long sum) {
-    return key + "-" + HexFormat.of().toHexDigits((int) sum) + SUFFIX;
+  private String archiveFileName(long checksum) {
+    return key + "-" + HexFormat.of().toHexDigits((int) checksum) + SUFFIX;
   }
 
   private static long checksumOf(Path file) throws IOException {
@@ -126,8 +126,8 @@ final class ClassArchive {
   }
 
   /** Lists the files with the given suffix, most recently used first. */
-  private static List<Path> listFilesByLastUse(Path place, String suffix) {
-    try (Stream<Path> files = Files.list(place)) {
+  private static List<Path> listFilesByLastUse(Path archiveDirectory, String suffix) {
+    try (Stream<Path> files = Files.list(archiveDirectory)) {
       return files
           .filter(each -> each.toString().endsWith(suffix))
           .sorted(Comparator.comparing(ClassArchive::lastUsed).reversed())
@@ -181,7 +181,7 @@ final class ClassArchive {
       return;
     }
     Path place = directory.get();
-    Path unfinished = place.resolve(UUID.randomUUID() + UNFINISHED);
+    Path unfinished = place.resolve(UUID.randomUUID() + TEMP_SUFFIX);
     try {
       Files.createDirectories(place);
       CRC32C sum = new CRC32C();
@@ -200,10 +200,12 @@ final class ClassArchive {
   }
 
   /** Deletes all but the most recently used archives, and any abandoned temporary files. */
-  private static void deleteOldArchives(Path place) {
-    listFilesByLastUse(place, SUFFIX).stream().skip(MAX_ARCHIVES).forEach(ClassArchive::delete);
+  private static void deleteOldArchives(Path archiveDirectory) {
+    listFilesByLastUse(archiveDirectory, SUFFIX).stream()
+        .skip(MAX_ARCHIVES)
+        .forEach(ClassArchive::delete);
     Instant since = Instant.now().minus(ABANDONED_AFTER);
-    listFilesByLastUse(place, UNFINISHED).stream()
+    listFilesByLastUse(archiveDirectory, TEMP_SUFFIX).stream()
         .filter(each -> lastUsed(each).isBefore(since))
         .forEach(ClassArchive::delete);
   }

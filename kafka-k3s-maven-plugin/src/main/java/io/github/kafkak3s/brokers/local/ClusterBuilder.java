@@ -56,7 +56,7 @@ record ClusterBuilder(
   /** Returns the Kafka nodes to run locally, after validating their pod names. */
   static List<KafkaNode> nodes(KafkaCluster cluster, LocalSettings settings) throws LocalException {
     List<KafkaNode> nodes =
-        settings.fold() ? List.of(SingleNode.firstBroker(cluster)) : cluster.nodes();
+        settings.singleNode() ? List.of(SingleNode.firstBroker(cluster)) : cluster.nodes();
     Set<String> names = new HashSet<>();
     for (KafkaNode node : nodes) {
       K8sObject object = node.workload().object();
@@ -131,7 +131,7 @@ record ClusterBuilder(
           new PodBuilder(node, network.address(node), place, settings, changes, credentials));
     }
     List<ServerFile> servers = builders.stream().map(PodBuilder::server).toList();
-    if (settings.fold()) {
+    if (settings.singleNode()) {
       SingleNode.apply(servers.get(0), network.address(nodes.get(0)));
     } else {
       NewQuorum.apply(servers);
@@ -230,7 +230,7 @@ record ClusterBuilder(
   private void checkMemory(List<PodPlan> plans, ClassArchive archive) throws LocalException {
     long brokers = plans.stream().filter(PodPlan::isBroker).count();
     long controllers = plans.size() - brokers;
-    long heaps = plans.stream().mapToLong(PodPlan::heap).sum();
+    long heaps = plans.stream().mapToLong(PodPlan::heapMib).sum();
     long needed = heaps
         + brokers * BROKER_OVERHEAD_MIB
         + controllers * CONTROLLER_OVERHEAD_MIB
@@ -247,7 +247,7 @@ record ClusterBuilder(
 
   List<LocalChange> replacements() {
     List<LocalChange> all = new ArrayList<>(changes.list());
-    all.addAll(credentials.replacements());
+    all.addAll(credentials.localChanges());
     return List.copyOf(all);
   }
 }

@@ -15,25 +15,26 @@ import java.util.concurrent.TimeUnit;
  * @param command the format command line; empty if the pod never formats its disks
  * @param environment the environment variables for the command
  * @param isOnlyForEmptyDisks whether the command runs only when a disk is unformatted
- * @param guard the message to log if the pod's format script forbids formatting an empty disk
- * @param program the command line of the empty-disk check, which waits until formatting an empty
- *     disk is safe; empty if the format script does not run that check
- * @param reads the files that the command reads; if one of them changes, the command may treat an
- *     already formatted disk differently
+ * @param refusalMessage the message to log if the pod's format script forbids formatting an empty
+ *     disk
+ * @param emptyDiskCheck the command line of the empty-disk check, which waits until formatting an
+ *     empty disk is safe; empty if the format script does not run that check
+ * @param inputFiles the files that the command reads; if one of them changes, the command may treat
+ *     an already formatted disk differently
  */
 record FormatStep(
     List<String> command,
     Map<String, String> environment,
     boolean isOnlyForEmptyDisks,
-    Optional<String> guard,
-    List<String> program,
-    List<Path> reads) {
+    Optional<String> refusalMessage,
+    List<String> emptyDiskCheck,
+    List<Path> inputFiles) {
   private static final long TIMEOUT_SECONDS = 120;
   private static final String ALREADY_FORMATTED = "already formatted";
-  private static final String METADATA = "__cluster_metadata-0";
+  private static final String METADATA_LOG_DIRECTORY = "__cluster_metadata-0";
 
   /** The step for a pod that never formats its disks. */
-  static final FormatStep NOTHING =
+  static final FormatStep NONE =
       new FormatStep(List.of(), Map.of(), false, Optional.empty(), List.of(), List.of());
 
   /** Returns whether the command runs on every pod start, even if the disks are formatted. */
@@ -44,26 +45,29 @@ record FormatStep(
   /**
    * Runs the format step, and returns its error output if formatting failed or was refused.
    *
-   * @param isForming whether this is the pod's first format; the cluster does not exist yet in that
-   *     case, so formatting an empty disk is always safe
+   * @param isFirstFormat whether this is the pod's first format; the cluster does not exist yet in
+   *     that case, so formatting an empty disk is always safe
    * @param log the pod's log file, which receives the output
    */
   Optional<String> run(
-      ChildProcesses children, Path directory, List<Path> disks, Path log, boolean isForming)
+      ChildProcesses children, Path directory, List<Path> disks, Path log, boolean isFirstFormat)
       throws LocalException, InterruptedException {
     if (command.isEmpty()
         || isOnlyForEmptyDisks && disks.stream().allMatch(FormatStep::isFormatted)) {
       return Optional.empty();
     }
     try {
-      if (guard.isPresent() && !isForming && disks.stream().noneMatch(FormatStep::isFormatted)) {
+      if (refusalMessage.isPresent()
+          && !isFirstFormat
+          && disks.stream().noneMatch(FormatStep::isFormatted)) {
         Files.writeString(
-            log, guard.get() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        return guard;
+            log, refusalMessage.get() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return refusalMessage;
       }
-      if (!program.isEmpty()
-          && !isForming
-          && disks.stream().noneMatch(disk -> Files.isDirectory(disk.resolve(METADATA)))) {
+      if (!emptyDiskCheck.isEmpty()
+          && !isFirstFormat
+          && disks.stream()
+              .noneMatch(disk -> Files.isDirectory(disk.resolve(METADATA_LOG_DIRECTORY)))) {
         Optional<String> refusal = runEmptyDiskCheck(children, directory, log);
         if (refusal.isPresent()) {
           return refusal;
@@ -92,7 +96,7 @@ record FormatStep(
   private Optional<String> runEmptyDiskCheck(ChildProcesses children, Path directory, Path log)
       throws LocalException, InterruptedException, IOException {
     long before = Files.exists(log) ? Files.size(log) : 0;
-    Process process = children.launch(program, directory, environment, log);
+    Process process = children.launch(emptyDiskCheck, directory, environment, log);
     try {
       boolean isDone = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       return isDone && process.exitValue() == 0

@@ -20,8 +20,8 @@ import java.util.Optional;
  */
 record FormatSteps(
     JavaCommand java, Path hosts, TestCredentials credentials, LocalSettings settings) {
-  private static final String TOOL = "kafka.tools.StorageTool";
-  private static final String PROGRAM = "io.github.kafkak3s.node.EmptyDisk";
+  private static final String STORAGE_TOOL_CLASS = "kafka.tools.StorageTool";
+  private static final String EMPTY_DISK_CHECK_CLASS = "io.github.kafkak3s.node.EmptyDisk";
   private static final List<String> HEAP = List.of("-Xmx96m");
 
   /**
@@ -32,15 +32,15 @@ record FormatSteps(
    */
   FormatStep of(KafkaNode node, Path file, Map<String, String> environment) throws LocalException {
     FormatCommand format = node.format();
-    if (format.by() == FormatCommand.By.NOTHING) {
-      return FormatStep.NOTHING;
+    if (format.formatter() == FormatCommand.Formatter.NOTHING) {
+      return FormatStep.NONE;
     }
-    if (format.by() == FormatCommand.By.UNKNOWN) {
+    if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
       throw new LocalException(format.place() + ": this plugin cannot tell how the disk of pod "
           + node.podName() + " is formatted, so it cannot do the same here. Call kafka-storage"
           + " format in a plain command or script of the manifests.");
     }
-    boolean isByImage = format.by() == FormatCommand.By.IMAGE;
+    boolean isByImage = format.formatter() == FormatCommand.Formatter.IMAGE;
     List<String> words = isByImage
         ? credentials.formatArguments(
             node, List.of("--cluster-id=" + clusterId(node), "--config", file.toString()))
@@ -49,7 +49,7 @@ record FormatSteps(
     List<String> arguments = new ArrayList<>(List.of("format"));
     arguments.addAll(words);
     return new FormatStep(
-        java.buildCommandLine(HEAP, hosts, TOOL, arguments),
+        java.buildCommandLine(HEAP, hosts, STORAGE_TOOL_CLASS, arguments),
         environment,
         !isForgiving,
         isByImage ? Optional.empty() : formatRefusalMessage(node),
@@ -63,10 +63,11 @@ record FormatSteps(
    */
   private List<String> emptyDiskCheckCommand(KafkaNode node, Path file) {
     // The check needs a separate address for each controller in order to distinguish them.
-    boolean canAsk = settings.hasOwnAddresses() && !settings.fold();
+    boolean canAsk = settings.hasOwnAddresses() && !settings.singleNode();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS
-        ? java.buildCommandLine(HEAP, hosts, PROGRAM, List.of(file.toString(), policy))
+        ? java.buildCommandLine(
+            HEAP, hosts, EMPTY_DISK_CHECK_CLASS, List.of(file.toString(), policy))
         : List.of();
   }
 
@@ -104,7 +105,7 @@ record FormatSteps(
         case "--initial-controllers", "-I" -> {
           rejectInitialControllersOnSharedAddress(node);
           int end = isWhole ? i + 1 : Math.min(i + 2, seen.size());
-          if (!settings.fold()) {
+          if (!settings.singleNode()) {
             words.addAll(seen.subList(i, end));
           }
           i = end - 1;
@@ -112,7 +113,7 @@ record FormatSteps(
         case "--standalone", "-s", "--no-initial-controllers", "-N" -> {
           // Drop these dynamic quorum flags if the local cluster uses a static quorum, because they
           // are not valid with it.
-          if (!settings.fold() && !DynamicQuorum.isUsedBy(node)) {
+          if (!settings.singleNode() && !DynamicQuorum.isUsedBy(node)) {
             words.add(word);
           }
         }
@@ -130,7 +131,7 @@ record FormatSteps(
   }
 
   private void rejectInitialControllersOnSharedAddress(KafkaNode node) throws LocalException {
-    if (!settings.fold() && !settings.hasOwnAddresses()) {
+    if (!settings.singleNode() && !settings.hasOwnAddresses()) {
       throw new LocalException(node.format().place() + ": pod " + node.podName()
           + " writes the addresses of the controllers to its disk (--initial-controllers), so they"
           + " cannot be replaced by ports of this machine. Start a single node"

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
  * Builds the command lines of child JVMs. The class path is passed in an argument file, which keeps
  * the command line short enough for the run directory to be visible in process listings.
  *
- * @param program the path of the {@code java} executable
+ * @param executable the path of the {@code java} executable
  * @param classPath the argument file that contains the class path
  * @param scratch the temporary directory, whose deletion also removes files left by killed
  *     processes
  * @param archive the CDS archive for the class path
  */
-record JavaCommand(String program, Path classPath, Path scratch, ClassArchive archive) {
+record JavaCommand(String executable, Path classPath, Path scratch, ClassArchive archive) {
   /** JVM options for fast startup and low memory use. They do not affect Kafka's behaviour. */
   static final List<String> LOW_FOOTPRINT_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
@@ -27,10 +27,9 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
   /**
    * Writes the class path file into a directory and returns a builder that uses the current JDK.
    *
-   * @param isToBeRecorded whether to create a CDS archive if none exists
+   * @param createArchive whether to create a CDS archive if none exists
    */
-  static JavaCommand of(KafkaJars kafka, Path directory, boolean isToBeRecorded)
-      throws IOException {
+  static JavaCommand of(KafkaJars kafka, Path directory, boolean createArchive) throws IOException {
     String path = kafka.classPath().stream()
         .map(each -> each.toAbsolutePath().toString())
         .collect(Collectors.joining(File.pathSeparator));
@@ -43,7 +42,7 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         file,
         scratch,
-        new ClassArchive(kafka, scratch, isToBeRecorded));
+        new ClassArchive(kafka, scratch, createArchive));
   }
 
   /**
@@ -55,7 +54,7 @@ record JavaCommand(String program, Path classPath, Path scratch, ClassArchive ar
   List<String> buildCommandLine(
       List<String> options, Path hosts, String mainClass, List<String> arguments) {
     List<String> line = new ArrayList<>();
-    line.add(program);
+    line.add(executable);
     // Resolve names from this file only, with no DNS fallback. This option comes first because
     // systems truncate long command lines, and the run directory must stay visible.
     line.add("-Djdk.net.hosts.file=" + hosts);

@@ -11,7 +11,7 @@ final class JavaSupport {
   /**
    * The first Java version that does not support {@code Subject.getSubject} (JEP 411 and JEP 486).
    */
-  private static final int WITHOUT_SUBJECT = 23;
+  private static final int FIRST_JAVA_WITHOUT_GET_SUBJECT = 23;
 
   private JavaSupport() {}
 
@@ -23,7 +23,7 @@ final class JavaSupport {
    * @throws LocalException if this Java version is unsupported; the message suggests a fix
    */
   static void check(KafkaRelease release, List<KafkaNode> nodes, int java) throws LocalException {
-    if (java >= WITHOUT_SUBJECT
+    if (java >= FIRST_JAVA_WITHOUT_GET_SUBJECT
         && !release.has(Threshold.SASL_ON_JAVA_23)
         && nodes.stream()
             .flatMap(node -> node.listeners().stream())
@@ -31,7 +31,10 @@ final class JavaSupport {
       throw new LocalException(
           "Kafka %s cannot authenticate clients on Java %s: set JAVA_HOME to Java 17 to %s, or use Kafka %s or later"
               .formatted(
-                  release.version(), java, WITHOUT_SUBJECT - 1, Threshold.SASL_ON_JAVA_23.since()));
+                  release.version(),
+                  java,
+                  FIRST_JAVA_WITHOUT_GET_SUBJECT - 1,
+                  Threshold.SASL_ON_JAVA_23.since()));
     }
   }
 }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 record JvmOptions(
     KafkaNode node, PodVariables variables, PodPaths paths, LocalChanges replacements) {
   private static final long MIB = 1 << 20;
-  private static final int BROKER = 256;
-  private static final int CONTROLLER = 128;
+  private static final int BROKER_HEAP_MIB = 256;
+  private static final int CONTROLLER_HEAP_MIB = 128;
   private static final Pattern MAX_HEAP = Pattern.compile("-Xmx([0-9]{1,12})([kKmMgGtT]?)");
 
   /**
@@ -62,16 +62,16 @@ record JvmOptions(
         .map(JvmOptions::parseMaxHeapMib)
         .flatMap(Optional::stream)
         .findFirst()
-        .orElse(BROKER);
+        .orElse(BROKER_HEAP_MIB);
   }
 
-  private void recordChange(String what, List<String> from, String to, String why) {
-    replacements.add(node.podName(), what, String.join(" ", from), to, why);
+  private void recordChange(String subject, List<String> from, String to, String reason) {
+    replacements.add(node.podName(), subject, String.join(" ", from), to, reason);
   }
 
-  private void recordDroppedOptions(String what, List<String> from, String why) {
+  private void recordDroppedOptions(String subject, List<String> from, String reason) {
     if (!from.isEmpty()) {
-      recordChange(what, from, "none", why);
+      recordChange(subject, from, "none", reason);
     }
   }
 
@@ -80,27 +80,27 @@ record JvmOptions(
     return text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
   }
 
-  private static boolean isSafeSystemProperty(String word) {
-    return word.startsWith("-D")
-        && !word.startsWith("-Djdk.net.hosts.file")
-        && !word.startsWith("-Dcom.sun.management.")
-        && !word.startsWith("-Djava.rmi.")
-        && !word.startsWith("-Djava.io.tmpdir")
-        && !word.startsWith("-Djava.home");
+  private static boolean isSafeSystemProperty(String option) {
+    return option.startsWith("-D")
+        && !option.startsWith("-Djdk.net.hosts.file")
+        && !option.startsWith("-Dcom.sun.management.")
+        && !option.startsWith("-Djava.rmi.")
+        && !option.startsWith("-Djava.io.tmpdir")
+        && !option.startsWith("-Djava.home");
   }
 
   /**
    * Returns the {@code -Xmx} option. If the bundle's heap is below the local default, it is kept,
    * so the run shows whether Kafka can start with it.
    */
-  private String heapOption(Optional<String> asked) {
+  private String heapOption(Optional<String> requestedHeap) {
     List<String> written = splitVariable("KAFKA_HEAP_OPTS");
     Optional<String> own =
         written.stream().filter(word -> parseMaxHeapMib(word).isPresent()).findFirst();
-    if (asked.isEmpty() && own.isPresent() && heapOf(written) <= defaultHeapMib()) {
+    if (requestedHeap.isEmpty() && own.isPresent() && heapOf(written) <= defaultHeapMib()) {
       return own.get();
     }
-    String heap = "-Xmx" + asked.orElseGet(() -> defaultHeapMib() + "m");
+    String heap = "-Xmx" + requestedHeap.orElseGet(() -> defaultHeapMib() + "m");
     String who = node.isBroker() ? "brokers" : "controllers";
     recordChange("heap", written, heap, "so that the " + who + " fit this machine");
     return heap;
@@ -118,7 +118,9 @@ record JvmOptions(
   }
 
   private int defaultHeapMib() {
-    return node.isBroker() ? Math.max(BROKER, logCleanerMib() + CONTROLLER) : CONTROLLER;
+    return node.isBroker()
+        ? Math.max(BROKER_HEAP_MIB, logCleanerMib() + CONTROLLER_HEAP_MIB)
+        : CONTROLLER_HEAP_MIB;
   }
 
   /** Returns the memory that a broker's log cleaner allocates at startup, in MiB. */
@@ -128,8 +130,8 @@ record JvmOptions(
     return (int) Math.min(buffer / MIB, 1 << 20);
   }
 
-  private static Optional<Integer> parseMaxHeapMib(String word) {
-    Matcher matcher = MAX_HEAP.matcher(word);
+  private static Optional<Integer> parseMaxHeapMib(String option) {
+    Matcher matcher = MAX_HEAP.matcher(option);
     if (!matcher.matches()) {
       return Optional.empty();
     }
@@ -143,7 +145,7 @@ record JvmOptions(
   /**
    * Returns the JVM option that selects the bundle's logging configuration, or else the default.
    */
-  private String loggingOption(DefaultLogging otherwise) {
+  private String loggingOption(DefaultLogging defaultLogging) {
     List<String> written = splitVariable("KAFKA_LOG4J_OPTS");
     for (String word : written) {
       int equals = word.indexOf('=');
@@ -159,6 +161,6 @@ record JvmOptions(
         written,
         "INFO to standard output",
         "the manifests have no logging configuration");
-    return otherwise.jvmOption();
+    return defaultLogging.jvmOption();
   }
 }

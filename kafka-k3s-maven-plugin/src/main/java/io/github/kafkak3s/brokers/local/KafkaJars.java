@@ -11,14 +11,14 @@ import java.util.Optional;
  *
  * @param release the Kafka release
  * @param jars Kafka's jars and their dependencies, including a logging binding, in class path order
- * @param children the jar or directory with the classes of {@code local.child}
+ * @param childClasses the jar or directory with the classes of {@code local.child}
  * @param archives the directory that stores CDS archives between runs; empty to disable them
  */
 public record KafkaJars(
-    KafkaRelease release, List<Path> jars, Path children, Optional<Path> archives) {
+    KafkaRelease release, List<Path> jars, Path childClasses, Optional<Path> archives) {
   public List<Path> classPath() {
     List<Path> all = new ArrayList<>(jars);
-    all.add(children);
+    all.add(childClasses);
     return List.copyOf(all);
   }
 }

@@ -6,9 +6,10 @@ import java.util.List;
  * A difference between the bundle and the pods as they run locally.
  *
  * @param pods the affected pods, in order
- * @param what a config property such as {@code listeners}, or a description such as {@code heap}
+ * @param subject a config property such as {@code listeners}, or a description such as {@code heap}
  * @param from the value in the bundle; empty if unset
  * @param to the local value; the first pod's value if it differs between pods
- * @param why the reason, as a single clause
+ * @param reason the reason, as a single clause
  */
-public record LocalChange(List<String> pods, String what, String from, String to, String why) {}
+public record LocalChange(
+    List<String> pods, String subject, String from, String to, String reason) {}

@@ -11,7 +11,7 @@ import java.util.Map;
  * one entry. File paths are made relative to the run directory.
  */
 public final class LocalChanges {
-  private static final List<String> SECRET =
+  private static final List<String> SECRET_NAME_PARTS =
       List.of("password", "jaas", "keystore.key", "secret", "certificate");
 
   private final Map<List<String>, LocalChange> found = new LinkedHashMap<>();
@@ -21,10 +21,11 @@ public final class LocalChanges {
     this.directory = directory.toAbsolutePath() + directory.getFileSystem().getSeparator();
   }
 
-  public void add(String pod, String what, String from, String to, String why) {
+  public void add(String pod, String subject, String from, String to, String reason) {
     LocalChange entry = found.computeIfAbsent(
-        List.of(what, why),
-        key -> new LocalChange(new ArrayList<>(), what, from, to.replace(directory, ""), why));
+        List.of(subject, reason),
+        key ->
+            new LocalChange(new ArrayList<>(), subject, from, to.replace(directory, ""), reason));
     if (!entry.pods().contains(pod)) {
       entry.pods().add(pod);
     }
@@ -32,7 +33,9 @@ public final class LocalChanges {
 
   /** Returns a config value for display in a report, with secrets masked. */
   public static String maskIfSecret(String option, String value) {
-    return SECRET.stream().anyMatch(option::contains) && !value.isEmpty() ? "(not shown)" : value;
+    return SECRET_NAME_PARTS.stream().anyMatch(option::contains) && !value.isEmpty()
+        ? "(not shown)"
+        : value;
   }
 
   /** Returns the changes in the order in which they were first recorded. */

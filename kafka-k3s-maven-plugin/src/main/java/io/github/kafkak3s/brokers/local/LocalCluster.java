@@ -50,7 +50,7 @@ public final class LocalCluster implements AutoCloseable {
   private Optional<Path> users = Optional.empty();
 
   private LocalCluster(
-      RunDirectory directory, JavaCommand java, ClusterBuilder builder, List<String> notRun)
+      RunDirectory directory, JavaCommand java, ClusterBuilder builder, List<String> skippedParts)
       throws LocalException, IOException {
     this.directory = directory;
     this.network = builder.network();
@@ -62,7 +62,7 @@ public final class LocalCluster implements AutoCloseable {
     this.hosts = Files.write(directory.path().resolve("hosts"), network.hostsFileLines());
     this.replacements = builder.replacements();
     this.leftOut = Stream.of(
-            notRun,
+            skippedParts,
             network.unsimulatedPorts(),
             network.unreachableListeners(),
             credentials.describeUnsupportedMechanisms())
@@ -120,7 +120,7 @@ public final class LocalCluster implements AutoCloseable {
   public boolean isRemoved() {
     return !directory.isOwned()
         || pods.stream()
-            .flatMap(pod -> pod.plan().format().reads().stream())
+            .flatMap(pod -> pod.plan().format().inputFiles().stream())
             .anyMatch(file -> !Files.exists(file));
   }
 
@@ -128,17 +128,17 @@ public final class LocalCluster implements AutoCloseable {
    * Sets an action for {@link #close} to run. The action is skipped if this run no longer owns the
    * run directory.
    */
-  public synchronized void setCloseAction(Runnable last) {
-    this.closeAction = last;
+  public synchronized void setCloseAction(Runnable action) {
+    this.closeAction = action;
   }
 
   /** Returns all differences between the bundle and this local cluster, in a stable order. */
-  public List<LocalChange> replacements() {
+  public List<LocalChange> localChanges() {
     return replacements;
   }
 
   /** Describes each part of the bundle that is not tested locally, such as an external listener. */
-  public List<String> leftOut() {
+  public List<String> untestedParts() {
     return leftOut;
   }
 
@@ -215,21 +215,23 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Creates local credentials and a client config file for each declared user.
    *
-   * @param login the authentication method: {@code mutual-tls} or a SASL mechanism name
+   * @param authenticationMethod the authentication method: {@code mutual-tls} or a SASL mechanism
+   *     name
    * @return extra provisioner arguments (the password location and the bootstrap servers); empty if
    *     the users have no passwords
    * @throws LocalException if no client listener supports the authentication method
    */
-  List<String> createUserCredentials(List<String> names, String login) throws LocalException {
+  List<String> createUserCredentials(List<String> names, String authenticationMethod)
+      throws LocalException {
     Map<String, String> servers = bootstrapServers();
     String listener = servers.keySet().stream()
-        .filter(each -> credentials.supportsAuthentication(each, login))
+        .filter(each -> credentials.supportsAuthentication(each, authenticationMethod))
         .findFirst()
         .orElseThrow(() -> new LocalException(
-            "No broker has a listener where users authenticate by " + login + "."));
+            "No broker has a listener where users authenticate by " + authenticationMethod + "."));
     users = Optional.of(credentials.writeUserConfigs(names, listener, servers.get(listener)));
-    return login.startsWith("scram-")
-        ? List.of(credentials.passwords(names).toString(), servers.get(listener))
+    return authenticationMethod.startsWith("scram-")
+        ? List.of(credentials.writePasswordFiles(names).toString(), servers.get(listener))
         : List.of();
   }
 
@@ -237,7 +239,7 @@ public final class LocalCluster implements AutoCloseable {
    * Returns the directory with a {@code <user>.properties} client config for each declared user.
    * Empty if the bundle has no users or they have not been provisioned yet.
    */
-  public Optional<Path> users() {
+  public Optional<Path> userConfigDirectory() {
     return users;
   }
 

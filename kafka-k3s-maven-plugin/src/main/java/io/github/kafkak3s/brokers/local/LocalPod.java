@@ -23,15 +23,15 @@ import java.util.stream.Stream;
  */
 public final class LocalPod implements PodHandle {
   /** The exit code after SIGTERM (128 + 15). */
-  private static final int TERMINATED = 143;
+  private static final int SIGTERM_EXIT_CODE = 143;
 
   /** Exit codes of this value or higher indicate a signal rather than an application error. */
-  private static final int SIGNALLED = 128;
+  private static final int MIN_SIGNAL_EXIT_CODE = 128;
 
   private static final int PROBE_MILLIS = 1_000;
   private static final int PROBE_BYTES = 4_096;
   private static final long KILL_SECONDS = 30;
-  private static final int TAIL = 256 * 1024;
+  private static final int LOG_TAIL_BYTES = 256 * 1024;
   private static final int MAX_ERRORS = 5;
 
   private final PodPlan plan;
@@ -42,7 +42,7 @@ public final class LocalPod implements PodHandle {
   private boolean isRecording;
 
   /** The result of {@link #readFormatInputs} after the last successful format step. */
-  private List<String> formatted = List.of();
+  private List<String> lastFormatInputs = List.of();
 
   /** The byte position in the log file at which the output of the most recent process begins. */
   private volatile long outputOffset;
@@ -101,21 +101,23 @@ public final class LocalPod implements PodHandle {
    * killed may have left an incomplete archive.
    */
   private void saveClassArchive() {
-    if (isRecording && exitCode().filter(code -> code == TERMINATED).isPresent()) {
+    if (isRecording && exitCode().filter(code -> code == SIGTERM_EXIT_CODE).isPresent()) {
       archive.saveRecordedArchive();
     }
     isRecording = false;
   }
 
   private Optional<String> format() throws LocalException, InterruptedException {
-    if (wasFormatted && !formatted.isEmpty() && formatted.equals(readFormatInputs())) {
+    if (wasFormatted
+        && !lastFormatInputs.isEmpty()
+        && lastFormatInputs.equals(readFormatInputs())) {
       return Optional.empty();
     }
     Optional<String> refusal =
         plan.format().run(children, plan.directory(), plan.disks(), log(), !wasFormatted);
     if (refusal.isEmpty()) {
       wasFormatted = true;
-      formatted = readFormatInputs();
+      lastFormatInputs = readFormatInputs();
     }
     return refusal;
   }
@@ -128,7 +130,7 @@ public final class LocalPod implements PodHandle {
   private List<String> readFormatInputs() {
     List<String> texts = new ArrayList<>();
     try {
-      for (Path file : plan.format().reads()) {
+      for (Path file : plan.format().inputFiles()) {
         texts.add(Files.readString(file));
       }
       for (Path disk : plan.disks()) {
@@ -161,7 +163,7 @@ public final class LocalPod implements PodHandle {
 
   /** Returns the readiness probe's failure message, or empty if the probe passes. */
   private Optional<String> readinessFailure() {
-    return plan.readiness()
+    return plan.readinessFile()
         .map(file -> LogText.readTail(file, PROBE_BYTES).strip())
         .filter(text -> !text.equals(InSyncProbe.READY));
   }
@@ -234,9 +236,9 @@ public final class LocalPod implements PodHandle {
   /**
    * Applies an operation to each disk of the stopped pod.
    *
-   * @param participle the verb for the error message "A disk cannot be …", such as "detached"
+   * @param verb the verb for the error message "A disk cannot be …", such as "detached"
    */
-  private void changeDisks(String participle, DiskChange change) throws LocalException {
+  private void changeDisks(String verb, DiskChange change) throws LocalException {
     if (isRunning()) {
       throw new IllegalStateException("pod " + name() + " runs");
     }
@@ -244,15 +246,15 @@ public final class LocalPod implements PodHandle {
       try {
         change.apply(disk);
       } catch (IOException e) {
-        throw new LocalException("A disk cannot be " + participle + ": " + e.getMessage(), e);
+        throw new LocalException("A disk cannot be " + verb + ": " + e.getMessage(), e);
       }
     }
   }
 
-  private static void replace(Path disk, Path other) throws IOException {
-    if (Files.exists(other)) {
+  private static void replace(Path disk, Path replacement) throws IOException {
+    if (Files.exists(replacement)) {
       RunDirectory.delete(disk);
-      Files.move(other, disk);
+      Files.move(replacement, disk);
     }
   }
 
@@ -269,12 +271,13 @@ public final class LocalPod implements PodHandle {
   public List<String> lastErrors() {
     List<String> errors = lastNonBlankLines(Stream.concat(
         readinessFailure().stream(),
-        LogText.extractErrors(JsonLog.toText(LogText.readTail(log(), TAIL))).stream()));
-    boolean hasFailed = exitCode().filter(code -> code > 0 && code < SIGNALLED).isPresent();
+        LogText.extractErrors(JsonLog.toText(LogText.readTail(log(), LOG_TAIL_BYTES))).stream()));
+    boolean hasFailed =
+        exitCode().filter(code -> code > 0 && code < MIN_SIGNAL_EXIT_CODE).isPresent();
     if (!errors.isEmpty() || !hasFailed) {
       return errors;
     }
-    long length = Math.min(TAIL, log().toFile().length() - outputOffset);
+    long length = Math.min(LOG_TAIL_BYTES, log().toFile().length() - outputOffset);
     return lastNonBlankLines(
         LogText.withoutFrames(LogText.readTail(log(), (int) Math.max(0, length)))
             .lines());

@@ -10,14 +10,14 @@ import java.util.Optional;
  *     earlier run are deleted if the directory has this plugin's marker file
  * @param addressing whether Kafka nodes get separate addresses or separate ports
  * @param heap a heap size for every pod, such as {@code 256m}; empty for the local default
- * @param fold whether to run a single Kafka node with replication factors capped at 1
+ * @param singleNode whether to run a single Kafka node with replication factors capped at 1
  * @param ports fixed client ports for {@link Addressing#OWN_PORTS}; empty to use any free ports
  */
 public record LocalSettings(
     Path directory,
     Addressing addressing,
     Optional<String> heap,
-    boolean fold,
+    boolean singleNode,
     Optional<FixedPorts> ports) {
   /** Creates settings that use any free ports. */
   public LocalSettings(Path directory, Addressing addressing, Optional<String> heap, boolean fold) {
@@ -53,7 +53,7 @@ public record LocalSettings(
   /** Returns the advice to show when the pods need more memory than is available. */
   String memoryHelp() {
     return "Close other programs, "
-        + (!hasOwnAddresses() && !fold ? "run a single node (kafka-k3s.local.nodes=1), " : "")
+        + (!hasOwnAddresses() && !singleNode ? "run a single node (kafka-k3s.local.nodes=1), " : "")
         + "or give each pod a smaller heap (" + heapParameter()
         + "; a broker needs 128 MiB for its log cleaner and about as much again).";
   }

@@ -17,7 +17,7 @@ public final class LogText {
       Pattern.compile("(^|[\\s\\[])(ERROR|FATAL)[\\s\\]].*|Exception in thread .*|Error: .*");
 
   /** Matches the exception line of a stack trace, such as {@code java.io.IOException: full}. */
-  private static final Pattern THROWN =
+  private static final Pattern EXCEPTION_LINE =
       Pattern.compile("(Caused by: )?([\\w$]+\\.)+[\\w$]+(: .*)?");
 
   private static final Pattern FRAME =
@@ -28,12 +28,12 @@ public final class LogText {
   /**
    * Returns the end of a log file, or an empty string if the file is missing or unreadable.
    *
-   * @param most the maximum length in bytes
+   * @param maxBytes the maximum length in bytes
    */
-  public static String readTail(Path log, int most) {
+  public static String readTail(Path log, int maxBytes) {
     try {
       return Files.isRegularFile(log)
-          ? readFromOffset(log, Math.max(0, Files.size(log) - most))
+          ? readFromOffset(log, Math.max(0, Files.size(log) - maxBytes))
           : "";
     } catch (IOException e) {
       return "";
@@ -54,7 +54,7 @@ public final class LogText {
     boolean isOfError = false;
     for (String line : withoutFrames(log).split("\\R")) {
       int last = errors.size() - 1;
-      if (isOfError && THROWN.matcher(line).matches()) {
+      if (isOfError && EXCEPTION_LINE.matcher(line).matches()) {
         errors.set(last, errors.get(last) + ": " + line);
       } else {
         isOfError = ERROR.matcher(line).find();

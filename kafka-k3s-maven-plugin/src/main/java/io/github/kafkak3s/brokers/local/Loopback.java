@@ -17,10 +17,10 @@ final class Loopback implements AutoCloseable {
    * The port on which a run listens to reserve its address block. It differs from common Kafka
    * ports such as 29092, which bundles and containers use, and is below the ephemeral port range.
    */
-  private static final int CLAIM_PORT = 20_479;
+  private static final int RESERVATION_PORT = 20_479;
 
   private static final int BLOCKS = 64_000;
-  private static final int FIRST_POD = 11;
+  private static final int FIRST_POD_OCTET = 11;
   private static final int MAX_PODS = 100;
 
   private final String prefix;
@@ -44,25 +44,25 @@ final class Loopback implements AutoCloseable {
           "The cluster has " + pods + " pods; at most " + MAX_PODS + " are run on one machine.");
     }
     int start = (int) (ProcessHandle.current().pid() % BLOCKS);
-    if (!isFree(prefix(start) + FIRST_POD, 0)) {
+    if (!isFree(prefix(start) + FIRST_POD_OCTET, 0)) {
       return claimFixedAddresses(pods);
     }
     for (int i = 0; i < BLOCKS; i++) {
       String prefix = prefix((start + i) % BLOCKS);
-      Optional<ServerSocket> socket = tryBind(prefix + FIRST_POD, CLAIM_PORT);
+      Optional<ServerSocket> socket = tryBind(prefix + FIRST_POD_OCTET, RESERVATION_PORT);
       if (socket.isPresent()) {
         return new Loopback(prefix, true, socket.get());
       }
     }
-    throw new LocalException("Every block of loopback addresses is taken on port " + CLAIM_PORT
-        + "; stop what listens there.");
+    throw new LocalException("Every block of loopback addresses is taken on port "
+        + RESERVATION_PORT + "; stop what listens there.");
   }
 
   private static Loopback claimFixedAddresses(int pods) throws LocalException {
     String prefix = "127.0.0.";
     StringBuilder commands = new StringBuilder();
     for (int pod = 0; pod < pods; pod++) {
-      String address = prefix + (FIRST_POD + pod);
+      String address = prefix + (FIRST_POD_OCTET + pod);
       if (!isFree(address, 0)) {
         commands.append("\n  sudo ifconfig lo0 alias ").append(address).append(" up");
       }
@@ -71,10 +71,11 @@ final class Loopback implements AutoCloseable {
       throw new LocalException("Each pod needs its own loopback address, and this machine does"
           + " not have all of them. Add them until the next reboot (on macOS):" + commands);
     }
-    ServerSocket socket = tryBind(prefix + FIRST_POD, CLAIM_PORT)
-        .orElseThrow(() -> new LocalException("The loopback addresses from " + prefix + FIRST_POD
-            + " are used by another run on this machine (port " + CLAIM_PORT
-            + " is taken); wait until it has ended."));
+    ServerSocket socket = tryBind(prefix + FIRST_POD_OCTET, RESERVATION_PORT)
+        .orElseThrow(
+            () -> new LocalException("The loopback addresses from " + prefix + FIRST_POD_OCTET
+                + " are used by another run on this machine (port " + RESERVATION_PORT
+                + " is taken); wait until it has ended."));
     return new Loopback(prefix, false, socket);
   }
 
@@ -108,7 +109,7 @@ final class Loopback implements AutoCloseable {
 
   /** Returns the address of the n-th pod, counted from 0. */
   String podAddress(int number) {
-    return prefix + (FIRST_POD + number);
+    return prefix + (FIRST_POD_OCTET + number);
   }
 
   /**
@@ -117,7 +118,7 @@ final class Loopback implements AutoCloseable {
    * pod's regular address.
    */
   String localhostAddress(int number) {
-    return prefix + (FIRST_POD + number + (isBlock ? MAX_PODS : 0));
+    return prefix + (FIRST_POD_OCTET + number + (isBlock ? MAX_PODS : 0));
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 final class LoopbackNetwork implements Network {
   private static final String LOCALHOST = "localhost";
 
-  private static final String WHY = "each pod has its own address";
+  private static final String REASON = "each pod has its own address";
 
   private final Loopback loopback;
   private final HostsFile names;
@@ -82,7 +82,7 @@ final class LoopbackNetwork implements Network {
       UnaryOperator<String> bound = host -> host.isEmpty() || HostForm.of(host) == HostForm.WILDCARD
           ? address
           : localhost.apply(host);
-      pod.replace("listeners", withHosts(pod.listenersText(), "://", bound), WHY);
+      pod.replace("listeners", withHosts(pod.listenersText(), "://", bound), REASON);
       // Rewrite loopback hosts to "localhost", which resolves differently in each pod. Otherwise
       // all pods would share 127.0.0.1.
       replaceHosts(pod, "advertised.listeners", "://", localhost);
@@ -113,31 +113,31 @@ final class LoopbackNetwork implements Network {
   }
 
   private static void replaceHosts(
-      ServerFile pod, String option, String before, UnaryOperator<String> here)
+      ServerFile pod, String option, String separator, UnaryOperator<String> hostMapper)
       throws LocalException {
     Optional<String> list = pod.currentValue(option);
     if (list.isPresent()) {
-      pod.replace(option, withHosts(list.get(), before, here), WHY);
+      pod.replace(option, withHosts(list.get(), separator, hostMapper), REASON);
     }
   }
 
   /**
    * Replaces the hosts in a comma-separated address list.
    *
-   * @param before the separator that precedes the host in each entry, such as {@code ://}
-   * @param here maps each host to its replacement, or to itself to keep it
+   * @param separator the separator that precedes the host in each entry, such as {@code ://}
+   * @param hostMapper maps each host to its replacement, or to itself to keep it
    */
-  private static String withHosts(String list, String before, UnaryOperator<String> here) {
+  private static String withHosts(String list, String separator, UnaryOperator<String> hostMapper) {
     List<String> entries = new ArrayList<>();
     for (String entry : list.split(",", -1)) {
-      int start = entry.indexOf(before) + before.length();
+      int start = entry.indexOf(separator) + separator.length();
       int port = entry.lastIndexOf(':');
-      if (start < before.length() || port < start) {
+      if (start < separator.length() || port < start) {
         entries.add(entry);
         continue;
       }
       String host = HostForm.withoutPort(entry.substring(start)).strip();
-      String other = here.apply(host);
+      String other = hostMapper.apply(host);
       entries.add(
           other.equals(host) ? entry : entry.substring(0, start) + other + entry.substring(port));
     }

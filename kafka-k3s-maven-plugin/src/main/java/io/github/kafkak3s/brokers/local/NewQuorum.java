@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * existing quorum, but local runs start with empty disks and have no quorum to join.
  */
 final class NewQuorum {
-  private static final String WHY = "all disks are new, so there is no quorum to join";
+  private static final String REASON = "all disks are new, so there is no quorum to join";
 
   private NewQuorum() {}
 
@@ -25,20 +25,20 @@ final class NewQuorum {
       String list =
           voters.get().voters().stream().map(Voter::toString).collect(Collectors.joining(","));
       for (ServerFile pod : pods) {
-        pod.replace("controller.quorum.voters", list, WHY);
-        removeDynamicQuorumSettings(pod, WHY);
+        pod.replace("controller.quorum.voters", list, REASON);
+        removeDynamicQuorumSettings(pod, REASON);
       }
     }
   }
 
-  static void removeDynamicQuorumSettings(ServerFile pod, String why) throws LocalException {
+  static void removeDynamicQuorumSettings(ServerFile pod, String reason) throws LocalException {
     if (pod.bundleValue("controller.quorum.bootstrap.servers").isPresent()) {
-      pod.replace("controller.quorum.bootstrap.servers", "", why);
+      pod.replace("controller.quorum.bootstrap.servers", "", reason);
     }
     if (pod.bundleValue("controller.quorum.auto.join.enable")
         .filter("true"::equals)
         .isPresent()) {
-      pod.replace("controller.quorum.auto.join.enable", "false", why);
+      pod.replace("controller.quorum.auto.join.enable", "false", reason);
     }
   }
 }

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 
 /** Writes the files of a single pod and builds its command lines. */
 final class PodBuilder {
-  private static final String KAFKA = "kafka.Kafka";
+  private static final String KAFKA_MAIN_CLASS = "kafka.Kafka";
   private static final int DEFAULT_PORT = 9092;
-  private static final String DISKS = "each pod has its own directory";
+  private static final String LOG_DIRS_REASON = "each pod has its own directory";
 
   private final KafkaNode node;
   private final Path directory;
@@ -105,7 +105,7 @@ final class PodBuilder {
 
   private String withoutUnsupportedListeners(String listeners) {
     return Arrays.stream(listeners.split(",", -1))
-        .filter(entry -> !credentials.isLeftOut(entry.split("://", 2)[0].strip()))
+        .filter(entry -> !credentials.isOmitted(entry.split("://", 2)[0].strip()))
         .collect(Collectors.joining(","));
   }
 
@@ -167,7 +167,7 @@ final class PodBuilder {
           "only if a disk has changed since the last one",
           "otherwise there is nothing to format");
     }
-    if (format.guard().isPresent()) {
+    if (format.refusalMessage().isPresent()) {
       replacements.add(
           node.podName(),
           "format.policy",
@@ -192,13 +192,13 @@ final class PodBuilder {
           "The directory " + settings.directory()
               + " has a comma in its path, so Kafka would treat it as two directories. Use a different one.");
     }
-    server.replace("log.dirs", String.join(",", here), DISKS);
+    server.replace("log.dirs", String.join(",", here), LOG_DIRS_REASON);
     Set<Path> disks = new LinkedHashSet<>(logs);
     Optional<String> metadata = server.bundleValue("metadata.log.dir");
     if (metadata.isPresent() && !metadata.get().isBlank()) {
       Path local = paths.toLocalPath(metadata.get().strip());
       disks.add(local);
-      server.replace("metadata.log.dir", local.toString(), DISKS);
+      server.replace("metadata.log.dir", local.toString(), LOG_DIRS_REASON);
     }
     return List.copyOf(disks);
   }
@@ -259,12 +259,12 @@ final class PodBuilder {
   private List<String> kafkaCommandLine(
       JavaCommand java, List<String> options, Path hosts, Path file, Optional<Path> readiness) {
     return readiness.isEmpty()
-        ? java.buildCommandLine(options, hosts, KAFKA, List.of(file.toString()))
+        ? java.buildCommandLine(options, hosts, KAFKA_MAIN_CLASS, List.of(file.toString()))
         : java.buildCommandLine(
             options,
             hosts,
             ObservedKafka.class.getName(),
-            List.of(file + "," + readiness.get(), KAFKA, file.toString()));
+            List.of(file + "," + readiness.get(), KAFKA_MAIN_CLASS, file.toString()));
   }
 
   /** Returns the listener port that the bundle's probes check, or else the first client port. */

@@ -19,8 +19,9 @@ import java.util.Optional;
  * @param environment Kafka's environment variables
  * @param endpoints the client addresses, by listener name
  * @param probedPort the port that is checked to detect startup
- * @param readiness the file that reports whether replicas are in sync, if readiness depends on that
- * @param heap the maximum heap size, in MiB
+ * @param readinessFile the file that reports whether replicas are in sync, if readiness depends on
+ *     that
+ * @param heapMib the maximum heap size, in MiB
  */
 record PodPlan(
     KafkaNode node,
@@ -33,8 +34,8 @@ record PodPlan(
     Map<String, String> environment,
     Map<String, String> endpoints,
     int probedPort,
-    Optional<Path> readiness,
-    int heap) {
+    Optional<Path> readinessFile,
+    int heapMib) {
   Path log() {
     return directory.resolve("kafka.log");
   }

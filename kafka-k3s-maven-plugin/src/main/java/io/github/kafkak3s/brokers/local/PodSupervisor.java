@@ -16,12 +16,12 @@ import java.util.function.LongSupplier;
  * <p>The supervisor has no background thread, so callers must poll it. It is not thread-safe.
  */
 public final class PodSupervisor {
-  private static final long FIRST_DELAY = 10_000;
-  private static final long MAX_DELAY = 300_000;
+  private static final long INITIAL_BACKOFF_MILLIS = 10_000;
+  private static final long MAX_BACKOFF_MILLIS = 300_000;
 
   private final LongSupplier clock;
   private final Observer observer;
-  private final Map<PodHandle, Supervised> pods = new LinkedHashMap<>();
+  private final Map<PodHandle, PodStatus> pods = new LinkedHashMap<>();
 
   /** Receives the state of each pod on every poll. */
   public interface Observer {
@@ -34,14 +34,14 @@ public final class PodSupervisor {
     void onStateObserved(PodHandle pod, String state, long time);
   }
 
-  private static final class Supervised {
+  private static final class PodStatus {
     private boolean isWanted;
     private boolean isStopping;
     private boolean isReady;
     private boolean wasReady;
     private boolean hasExited;
     private long restartAt;
-    private long delay = FIRST_DELAY;
+    private long delay = INITIAL_BACKOFF_MILLIS;
     private int failures;
     private Optional<String> refusal = Optional.empty();
     private final List<Integer> exitCodes = new ArrayList<>();
@@ -55,27 +55,28 @@ public final class PodSupervisor {
   public PodSupervisor(List<? extends PodHandle> pods, LongSupplier clock, Observer observer) {
     this.clock = clock;
     this.observer = observer;
-    pods.forEach(pod -> this.pods.put(pod, new Supervised()));
+    pods.forEach(pod -> this.pods.put(pod, new PodStatus()));
   }
 
   /** Starts pods in parallel, without waiting for them to become ready. */
-  public void start(List<? extends PodHandle> started) throws LocalException, InterruptedException {
-    for (PodHandle pod : started) {
-      Supervised each = pods.get(pod);
+  public void start(List<? extends PodHandle> podsToStart)
+      throws LocalException, InterruptedException {
+    for (PodHandle pod : podsToStart) {
+      PodStatus each = pods.get(pod);
       each.isWanted = true;
       each.isStopping = false;
       each.wasReady = false;
       each.hasExited = false;
       each.refusal = Optional.empty();
     }
-    ParallelStart.start(List.<PodHandle>copyOf(started), PodHandle::start)
+    ParallelStart.start(List.<PodHandle>copyOf(podsToStart), PodHandle::start)
         .forEach((pod, refusal) -> pods.get(pod).refusal = refusal);
     poll();
   }
 
   /** Sends SIGTERM to a pod without waiting for it to exit. */
   public void terminate(PodHandle pod) {
-    Supervised terminated = pods.get(pod);
+    PodStatus terminated = pods.get(pod);
     terminated.isWanted = false;
     terminated.isStopping = true;
     pod.terminate();
@@ -83,8 +84,8 @@ public final class PodSupervisor {
   }
 
   /** Kills the given pods with SIGKILL. */
-  public void kill(List<PodHandle> killed) {
-    for (PodHandle pod : killed) {
+  public void kill(List<PodHandle> podsToKill) {
+    for (PodHandle pod : podsToKill) {
       pods.get(pod).isWanted = false;
       pod.kill();
     }
@@ -132,18 +133,18 @@ public final class PodSupervisor {
     return failed;
   }
 
-  private static void recordFailure(PodHandle pod, Supervised failed, long now) {
-    failed.hasExited = true;
-    failed.failures++;
-    if (failed.refusal.isEmpty()) {
-      pod.exitCode().ifPresent(failed.exitCodes::add);
+  private static void recordFailure(PodHandle pod, PodStatus status, long now) {
+    status.hasExited = true;
+    status.failures++;
+    if (status.refusal.isEmpty()) {
+      pod.exitCode().ifPresent(status.exitCodes::add);
     }
-    if (failed.wasReady) {
-      failed.delay = FIRST_DELAY;
-      failed.restartAt = now;
+    if (status.wasReady) {
+      status.delay = INITIAL_BACKOFF_MILLIS;
+      status.restartAt = now;
     } else {
-      failed.restartAt = now + failed.delay;
-      failed.delay = Math.min(MAX_DELAY, 2 * failed.delay);
+      status.restartAt = now + status.delay;
+      status.delay = Math.min(MAX_BACKOFF_MILLIS, 2 * status.delay);
     }
   }
 
@@ -153,17 +154,17 @@ public final class PodSupervisor {
   }
 
   /** Returns whether all the given pods were ready at the last poll. */
-  public boolean areReady(List<? extends PodHandle> asked) {
-    return asked.stream().allMatch(this::isReady);
+  public boolean areReady(List<? extends PodHandle> podsToCheck) {
+    return podsToCheck.stream().allMatch(this::isReady);
   }
 
   /** Returns the format step's error from the pod's last start, if any. */
-  public Optional<String> refusal(PodHandle pod) {
+  public Optional<String> formatError(PodHandle pod) {
     return pods.get(pod).refusal;
   }
 
   /** Returns how many times a pod exited unexpectedly or failed its format step. */
-  public int failures(PodHandle pod) {
+  public int failureCount(PodHandle pod) {
     return pods.get(pod).failures;
   }
 

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  */
 final class PodVariables {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([A-Za-z_][A-Za-z0-9_]*)\\)");
-  private static final Pattern PROVIDED =
+  private static final Pattern CONFIG_PROVIDER_REFERENCE =
       Pattern.compile("\\$\\{[^:}]+:(?:[^:}]*:)?([A-Za-z_][A-Za-z0-9_]*)\\}");
-  private static final Set<String> ADDRESSES =
+  private static final Set<String> IP_FIELD_PATHS =
       Set.of("status.podIP", "status.podIPs", "status.hostIP", "status.hostIPs");
 
   /**
@@ -36,7 +36,7 @@ final class PodVariables {
   PodVariables(KafkaNode node, String address) {
     this.address = address;
     for (EnvEntry entry : node.container().env()) {
-      if (ADDRESSES.contains(entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))) {
+      if (IP_FIELD_PATHS.contains(entry.node().textAt("valueFrom", "fieldRef", "fieldPath"))) {
         values.put(entry.name(), address);
       } else {
         entry
@@ -77,7 +77,7 @@ final class PodVariables {
   /** Returns the variables that a properties file references through Kafka's config providers. */
   Map<String, String> referencedBy(String properties) {
     Map<String, String> asked = new TreeMap<>();
-    Matcher matcher = PROVIDED.matcher(properties);
+    Matcher matcher = CONFIG_PROVIDER_REFERENCE.matcher(properties);
     while (matcher.find()) {
       String name = matcher.group(1);
       if (values.containsKey(name) && !HOST_VARIABLES.matcher(name).matches()) {

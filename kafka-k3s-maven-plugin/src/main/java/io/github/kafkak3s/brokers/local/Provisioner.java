@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  * ACLs.
  */
 public final class Provisioner {
-  private static final String PROGRAM = "io.github.kafkak3s.provision.Provision";
-  private static final String STATE = "cluster.state";
+  private static final String MAIN_CLASS = "io.github.kafkak3s.provision.Provision";
+  private static final String STATE_FILE = "cluster.state";
   private static final String HEAP = "64m";
 
   /**
@@ -54,7 +54,7 @@ public final class Provisioner {
       throws LocalException {
     StringBuilder state = new StringBuilder();
     for (K8sObject map : bundle.set().ofKind("ConfigMap")) {
-      state.append(map.node().textAt("data", STATE));
+      state.append(map.node().textAt("data", STATE_FILE));
     }
     return state.isEmpty() ? Optional.empty() : Optional.of(start(state.toString(), cluster));
   }
@@ -63,7 +63,7 @@ public final class Provisioner {
     LocalPod first = cluster.pods().get(0);
     int brokers =
         (int) cluster.pods().stream().filter(pod -> pod.plan().isBroker()).count();
-    Path file = first.log().resolveSibling(STATE);
+    Path file = first.log().resolveSibling(STATE_FILE);
     try {
       Files.writeString(file, adaptStateToLocalCluster(state, brokers));
     } catch (IOException e) {
@@ -76,8 +76,8 @@ public final class Provisioner {
       arguments.addAll(
           cluster.createUserCredentials(users, firstGroups(LOGIN, state).get(0)));
     }
-    return new Provisioner(
-        cluster.startChild(PROGRAM, HEAP, arguments, first.log().resolveSibling("provision.log")));
+    return new Provisioner(cluster.startChild(
+        MAIN_CLASS, HEAP, arguments, first.log().resolveSibling("provision.log")));
   }
 
   private static List<String> firstGroups(Pattern line, String state) {
@@ -100,7 +100,7 @@ public final class Provisioner {
   static boolean isRunBy(Workload workload) {
     return workload.allContainers().stream()
         .flatMap(container -> container.commandWords("command").stream())
-        .anyMatch(word -> word.text().equals(PROGRAM));
+        .anyMatch(word -> word.text().equals(MAIN_CLASS));
   }
 
   /** Returns whether the provisioner has exited. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * directory without a marker is never emptied.
  */
 public final class RunDirectory implements AutoCloseable {
-  static final String MARK = PluginFiles.RUN_MARK;
+  static final String MARKER_FILE = PluginFiles.LOCAL_CLUSTER_MARKER_FILE;
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
   private static final String CLOSED = "closed";
@@ -37,7 +37,7 @@ public final class RunDirectory implements AutoCloseable {
   private static final int MAX_BYTES = 1 << 20;
   // The position of the byte to lock. It is far beyond the end of the marker file, so that other
   // processes can still read the file on systems with mandatory locks.
-  private static final long LOCKED = Long.MAX_VALUE - 1;
+  private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
 
   private final Path path;
   /**
@@ -70,13 +70,13 @@ public final class RunDirectory implements AutoCloseable {
     Path path = directory.toAbsolutePath().normalize();
     try {
       Files.createDirectories(path);
-      Path file = path.resolve(MARK);
+      Path file = path.resolve(MARKER_FILE);
       // Check for files before checking for the marker, because another run may be creating its
       // marker concurrently.
       if (!isEmpty(path) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new LocalException(
-            "The directory " + path + " contains files, but no marker file of this plugin (" + MARK
-                + "), so it is left alone. " + USE_EMPTY_DIRECTORY_HELP);
+            "The directory " + path + " contains files, but no marker file of this plugin ("
+                + MARKER_FILE + "), so it is left alone. " + USE_EMPTY_DIRECTORY_HELP);
       }
       RandomAccessFile mark = new RandomAccessFile(file.toFile(), "rw");
       try {
@@ -100,7 +100,7 @@ public final class RunDirectory implements AutoCloseable {
       throw directoryInUseException(path, lines);
     }
     if (!lines.isEmpty() && !lines.get(0).equals(HEADER)) {
-      throw new LocalException("The file " + path.resolve(MARK)
+      throw new LocalException("The file " + path.resolve(MARKER_FILE)
           + " was not written by this plugin, so the directory is left alone. "
           + USE_EMPTY_DIRECTORY_HELP);
     }
@@ -130,7 +130,7 @@ public final class RunDirectory implements AutoCloseable {
 
   private static boolean tryLockMarker(FileChannel mark) throws IOException {
     try {
-      return mark.tryLock(LOCKED, 1, false) != null;
+      return mark.tryLock(LOCK_POSITION, 1, false) != null;
     } catch (OverlappingFileLockException e) {
       return false;
     }
@@ -151,10 +151,10 @@ public final class RunDirectory implements AutoCloseable {
   private static void deleteContents(Path path) throws IOException, LocalException {
     List<Path> entries;
     try (Stream<Path> listed = Files.list(path)) {
-      entries = listed.filter(entry -> !entry.endsWith(MARK)).toList();
+      entries = listed.filter(entry -> !entry.endsWith(MARKER_FILE)).toList();
     }
     for (Path entry : entries) {
-      if (Files.isRegularFile(entry.resolve(MARK), LinkOption.NOFOLLOW_LINKS)
+      if (Files.isRegularFile(entry.resolve(MARKER_FILE), LinkOption.NOFOLLOW_LINKS)
           && !Files.isSymbolicLink(entry)) {
         // This entry is a subdirectory of a multi-cluster run. Claim it before deleting it, which
         // fails if it is still in use.
@@ -202,7 +202,7 @@ public final class RunDirectory implements AutoCloseable {
    */
   void deleteLeftovers() {
     try {
-      if (!Files.exists(path.resolve(MARK), LinkOption.NOFOLLOW_LINKS)) {
+      if (!Files.exists(path.resolve(MARKER_FILE), LinkOption.NOFOLLOW_LINKS)) {
         delete(path);
       }
     } catch (IOException e) {
@@ -215,7 +215,7 @@ public final class RunDirectory implements AutoCloseable {
    */
   private static Object keyOf(Path path) throws IOException {
     return Files.readAttributes(
-            path.resolve(MARK), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+            path.resolve(MARKER_FILE), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
         .fileKey();
   }
 
@@ -250,7 +250,7 @@ public final class RunDirectory implements AutoCloseable {
     private static final Pattern LINE = Pattern.compile("owner ([0-9]{1,18}) ([0-9]{1,18})");
 
     /** Allowed difference in start times, in ms, since the system clock may be adjusted. */
-    private static final long TOLERANCE = 2_000;
+    private static final long START_TIME_TOLERANCE_MILLIS = 2_000;
 
     static String markerLine() {
       ProcessHandle current = ProcessHandle.current();
@@ -272,7 +272,8 @@ public final class RunDirectory implements AutoCloseable {
     boolean isAlive() {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)
-          .filter(process -> start > 0 && Math.abs(startOf(process) - start) <= TOLERANCE)
+          .filter(process ->
+              start > 0 && Math.abs(startOf(process) - start) <= START_TIME_TOLERANCE_MILLIS)
           .isPresent();
     }
   }

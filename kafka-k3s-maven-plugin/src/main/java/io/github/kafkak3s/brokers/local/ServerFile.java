@@ -26,13 +26,13 @@ final class ServerFile {
   private final KafkaNode node;
   private final PodVariables variables;
   private final LocalChanges replacements;
-  private final Map<String, Line> replaced = new LinkedHashMap<>();
+  private final Map<String, ConfigOverride> replaced = new LinkedHashMap<>();
 
   /**
    * A config value that overrides the bundle's value locally, and the reason for the override.
    * Overrides with an empty reason are not reported.
    */
-  private record Line(String value, String why) {}
+  private record ConfigOverride(String value, String reason) {}
 
   ServerFile(KafkaNode node, PodVariables variables, LocalChanges replacements) {
     this.node = node;
@@ -60,7 +60,7 @@ final class ServerFile {
    * Returns a property's value with local overrides applied. Does not fall back to Kafka's default.
    */
   Optional<String> currentValue(String option) throws LocalException {
-    Line line = replaced.get(option);
+    ConfigOverride line = replaced.get(option);
     return line == null ? bundleValue(option) : Optional.of(line.value());
   }
 
@@ -137,30 +137,30 @@ final class ServerFile {
    * Overrides a property; {@link #reportOverrides} reports the change. If the property is already
    * overridden, the original reason is kept.
    */
-  void replace(String option, String value, String why) throws LocalException {
-    Line before = replaced.get(option);
+  void replace(String option, String value, String reason) throws LocalException {
+    ConfigOverride before = replaced.get(option);
     if (before != null) {
-      replaced.put(option, new Line(value, before.why()));
+      replaced.put(option, new ConfigOverride(value, before.reason()));
     } else if (bundleValue(option).filter(value::equals).isEmpty()) {
-      replaced.put(option, new Line(value, why));
+      replaced.put(option, new ConfigOverride(value, reason));
     }
   }
 
   /** Overrides a property without reporting it; the caller reports the change. */
   void put(String option, String value) {
-    replaced.put(option, new Line(value, ""));
+    replaced.put(option, new ConfigOverride(value, ""));
   }
 
   /** Records the overrides as local changes. */
   void reportOverrides() throws LocalException {
-    for (Map.Entry<String, Line> line : replaced.entrySet()) {
-      if (!line.getValue().why().isEmpty()) {
+    for (Map.Entry<String, ConfigOverride> line : replaced.entrySet()) {
+      if (!line.getValue().reason().isEmpty()) {
         replacements.add(
             node.podName(),
             line.getKey(),
             maskIfSecret(line.getKey(), bundleValue(line.getKey()).orElse("")),
             maskIfSecret(line.getKey(), line.getValue().value()),
-            line.getValue().why());
+            line.getValue().reason());
       }
     }
   }
@@ -202,17 +202,21 @@ final class ServerFile {
     }
   }
 
-  private String text(NodeOption fact) throws LocalException {
-    return fact.value()
-        .or(() -> fact.origin() == OptionOrigin.FILE ? Optional.of(fact.raw()) : Optional.empty())
-        .or(() -> fact.variable()
+  private String text(NodeOption option) throws LocalException {
+    return option
+        .value()
+        .or(() ->
+            option.origin() == OptionOrigin.FILE ? Optional.of(option.raw()) : Optional.empty())
+        .or(() -> option
+            .variable()
             .filter(variable -> !variable.isSecret())
             .flatMap(variable -> variables.get(variable.name())))
-        .or(() -> fact.raw().isEmpty() ? Optional.empty() : variables.expandReferences(fact.raw()))
+        .or(() ->
+            option.raw().isEmpty() ? Optional.empty() : variables.expandReferences(option.raw()))
         .map(variables::withAddress)
         .filter(text -> !text.contains(ShellText.PLACEHOLDER))
         .orElseThrow(() -> new LocalException(
-            fact.valuePlace() + ": the value of " + fact.name() + " of pod " + node.podName()
+            option.valuePlace() + ": the value of " + option.name() + " of pod " + node.podName()
                 + " is not in the bundle, so Kafka cannot be started with it here. Write it"
                 + " there, or use a bundle that has it."));
   }

@@ -31,9 +31,9 @@ import java.util.stream.IntStream;
 final class SharedAddressNetwork implements Network {
   private static final String LOCALHOST = "127.0.0.1";
   private static final int LAST_PORT = 65_535;
-  private static final String WHY = "all pods share one address of this machine";
-  private static final int FIRST = 20_480;
-  private static final int SIZE = 128;
+  private static final String REASON = "all pods share one address of this machine";
+  private static final int FIRST_PORT = 20_480;
+  private static final int PORTS_PER_BLOCK = 128;
   private static final int BLOCKS = 90;
 
   private final Optional<FixedPorts> fixed;
@@ -54,11 +54,12 @@ final class SharedAddressNetwork implements Network {
     this.address = addressOf(host);
     int start = (int) (ProcessHandle.current().pid() % BLOCKS);
     this.claim = IntStream.range(start, start + BLOCKS)
-        .mapToObj(block -> Loopback.tryBind(address, FIRST + block % BLOCKS * SIZE))
+        .mapToObj(block -> Loopback.tryBind(address, FIRST_PORT + block % BLOCKS * PORTS_PER_BLOCK))
         .flatMap(Optional::stream)
         .findFirst()
-        .orElseThrow(() -> new LocalException("No block of ports from " + FIRST + " to "
-            + (FIRST + BLOCKS * SIZE) + " of " + address + " is free; stop what listens there."));
+        .orElseThrow(() -> new LocalException("No block of ports from " + FIRST_PORT + " to "
+            + (FIRST_PORT + BLOCKS * PORTS_PER_BLOCK) + " of " + address
+            + " is free; stop what listens there."));
     this.last = claim.getLocalPort();
   }
 
@@ -88,7 +89,7 @@ final class SharedAddressNetwork implements Network {
 
   /** Returns the next free port in the reserved block. */
   private int nextPort() throws LocalException {
-    while (last + 1 < claim.getLocalPort() + SIZE) {
+    while (last + 1 < claim.getLocalPort() + PORTS_PER_BLOCK) {
       last++;
       Optional<DatagramSocket> unclaimed = tryReserveUdpPort(last);
       unclaimed.ifPresent(DatagramSocket::close);
@@ -97,7 +98,7 @@ final class SharedAddressNetwork implements Network {
       }
     }
     throw new LocalException("The cluster has more listeners than there are ports for it on this"
-        + " machine (" + (SIZE - 1) + "); run fewer nodes.");
+        + " machine (" + (PORTS_PER_BLOCK - 1) + "); run fewer nodes.");
   }
 
   @Override
@@ -142,20 +143,22 @@ final class SharedAddressNetwork implements Network {
     }
   }
 
-  private void reserveFixedPort(int port, String user) throws LocalException {
+  private void reserveFixedPort(int port, String listenerDescription) throws LocalException {
     if (port > LAST_PORT) {
-      throw new LocalException("No port is left for " + user + ": each broker takes the next one,"
-          + " and " + LAST_PORT + " is the last. Start with a lower port.");
+      throw new LocalException(
+          "No port is left for " + listenerDescription + ": each broker takes the next one,"
+              + " and " + LAST_PORT + " is the last. Start with a lower port.");
     }
     Optional<DatagramSocket> own = tryReserveUdpPort(port);
     own.ifPresent(fixedClaims::add);
     if (own.isEmpty() || !Loopback.isFree(address, port)) {
-      throw new LocalException("Port " + port + " of " + address + ", for " + user + ", is taken"
-          + (own.isEmpty()
-              ? " by other brokers that start or run has started. Stop them, or begin with another"
-                  + " port; modules that are built at the same time need ports of their own."
-              : ", perhaps by another Kafka or a container. Stop what listens there, or begin with"
-                  + " another port."));
+      throw new LocalException(
+          "Port " + port + " of " + address + ", for " + listenerDescription + ", is taken"
+              + (own.isEmpty()
+                  ? " by other brokers that start or run has started. Stop them, or begin with another"
+                      + " port; modules that are built at the same time need ports of their own."
+                  : ", perhaps by another Kafka or a container. Stop what listens there, or begin with"
+                      + " another port."));
     }
   }
 
@@ -197,9 +200,9 @@ final class SharedAddressNetwork implements Network {
         quorum.putIfAbsent(pod.id(), port);
       }
     }
-    pod.replace("listeners", String.join(",", bound), WHY);
+    pod.replace("listeners", String.join(",", bound), REASON);
     if (!advertised.isEmpty()) {
-      pod.replace("advertised.listeners", String.join(",", advertised), WHY);
+      pod.replace("advertised.listeners", String.join(",", advertised), REASON);
     }
   }
 
@@ -211,14 +214,14 @@ final class SharedAddressNetwork implements Network {
       voters.add((port == null ? voter : new Voter(voter.id(), address, port)).toString());
     }
     if (!voters.isEmpty()) {
-      pod.replace("controller.quorum.voters", String.join(",", voters), WHY);
+      pod.replace("controller.quorum.voters", String.join(",", voters), REASON);
     }
     if (pod.currentValue("controller.quorum.bootstrap.servers")
         .filter(text -> !text.isBlank())
         .isPresent()) {
       List<String> servers =
           quorum.values().stream().map(port -> address + ":" + port).toList();
-      pod.replace("controller.quorum.bootstrap.servers", String.join(",", servers), WHY);
+      pod.replace("controller.quorum.bootstrap.servers", String.join(",", servers), REASON);
     }
   }
 

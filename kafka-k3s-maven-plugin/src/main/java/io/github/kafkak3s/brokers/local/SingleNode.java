@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 
 /** Reduces a cluster to its first broker, which also acts as the only controller. */
 final class SingleNode {
-  private static final String WHY = "one node runs in place of all";
-  private static final String QUORUM = "CONTROLLER";
+  private static final String REASON = "one node runs in place of all";
+  private static final String CONTROLLER_LISTENER = "CONTROLLER";
   private static final int QUORUM_PORT = 9093;
-  private static final List<String> COUNTS =
+  private static final List<String> REPLICA_COUNT_PROPERTIES =
       List.of("replication.factor", "min.isr", "min.insync.replicas");
 
   private SingleNode() {}
@@ -43,23 +43,23 @@ final class SingleNode {
     }
     if (quorum.isEmpty()) {
       String name = pod.currentValue("controller.listener.names")
-          .orElse(QUORUM)
+          .orElse(CONTROLLER_LISTENER)
           .split(",")[0]
           .strip();
       quorum = Optional.of(new ListenerAddress(name, "", QUORUM_PORT));
-      pod.replace("listeners", pod.listenersText() + "," + quorum.get(), WHY);
+      pod.replace("listeners", pod.listenersText() + "," + quorum.get(), REASON);
       requestClientCertificate(pod, name);
     }
     if (!pod.isController() || !pod.isBroker()) {
-      pod.replace("process.roles", "broker,controller", WHY);
+      pod.replace("process.roles", "broker,controller", REASON);
     }
     pod.replace(
         "controller.quorum.voters",
         new Voter(pod.id(), address, quorum.get().port()).toString(),
-        WHY);
-    NewQuorum.removeDynamicQuorumSettings(pod, WHY);
+        REASON);
+    NewQuorum.removeDynamicQuorumSettings(pod, REASON);
     for (String option : replicaCountSettings(pod.node().effective())) {
-      pod.replace(option, "1", WHY);
+      pod.replace(option, "1", REASON);
     }
   }
 
@@ -67,10 +67,12 @@ final class SingleNode {
    * Sets {@code ssl.client.auth=requested} on the controller listener if it uses SSL, to match the
    * controllers of the real cluster.
    */
-  private static void requestClientCertificate(ServerFile pod, String quorum)
+  private static void requestClientCertificate(ServerFile pod, String controllerListener)
       throws LocalException {
-    if (pod.listContains("listener.security.protocol.map", quorum + ":" + SecurityProtocol.SSL)) {
-      pod.replace(ListenerOption.prefix(quorum) + "ssl.client.auth", "requested", WHY);
+    if (pod.listContains(
+        "listener.security.protocol.map", controllerListener + ":" + SecurityProtocol.SSL)) {
+      pod.replace(
+          ListenerOption.prefix(controllerListener) + "ssl.client.auth", "requested", REASON);
     }
   }
 
@@ -79,7 +81,7 @@ final class SingleNode {
     return Stream.concat(
             options.catalogue().options(OptionKind.BROKER).stream().map(KafkaOption::name),
             options.all().stream().map(NodeOption::name))
-        .filter(name -> COUNTS.stream().anyMatch(name::endsWith))
+        .filter(name -> REPLICA_COUNT_PROPERTIES.stream().anyMatch(name::endsWith))
         .filter(name -> options.number(name).orElse(0L) > 1)
         .distinct()
         .sorted()

@@ -9,14 +9,14 @@ import static java.lang.Long.parseLong;
 record ClientEvents(RecordLedger ledger, TimelineRecorder recorder) {
   void handle(String[] line) {
     switch (line[0]) {
-      case "sent" -> ledger.sent(line[1], parseLong(line[2]), parseLong(line[3]));
+      case "sent" -> ledger.recordSend(line[1], parseLong(line[2]), parseLong(line[3]));
       case "acked" ->
-        ledger.acknowledged(
+        ledger.recordAcknowledgement(
             line[1], (int) parseLong(line[2]), parseLong(line[3]), parseLong(line[4]));
       case "failed" ->
-        ledger.failed(line[1], (int) parseLong(line[2]), parseLong(line[4]), line[5]);
-      case "read" -> ledger.read(line[1], (int) parseLong(line[2]));
-      case "found" -> ledger.found(line[1], parseLong(line[2]));
+        ledger.recordFailure(line[1], (int) parseLong(line[2]), parseLong(line[4]), line[5]);
+      case "read" -> ledger.recordConsumption(line[1], (int) parseLong(line[2]));
+      case "found" -> ledger.recordProbeRead(line[1], parseLong(line[2]));
       case "ended" -> recorder.recordClientError("the " + line[1] + " has ended: " + line[2]);
       case "quorum" -> recorder.recordQuorumLeader((int) parseLong(line[2]), parseLong(line[1]));
       case "followed" -> recorder.recordVotersCaughtUp(parseLong(line[1]));

@@ -41,10 +41,10 @@ final class ClusterStart implements StepActions {
    *     fetched
    * @param brokers the connection error of each unfenced broker by ID; an empty string if the
    *     broker is reachable
-   * @param refusal the error message if a request failed; otherwise an empty string
+   * @param error the error message if a request failed; otherwise an empty string
    */
   record ClusterSnapshot(
-      int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String refusal) {
+      int leader, Map<Integer, Long> voters, Map<Integer, String> brokers, String error) {
     static final ClusterSnapshot NONE =
         new ClusterSnapshot(-1, Map.of(), Map.of(), "no broker has been asked");
 
@@ -71,7 +71,7 @@ final class ClusterStart implements StepActions {
     long begin = context.now();
     start();
     boolean hasFormed = awaitFormed(begin + RehearsalContext.START_TIMEOUT);
-    List<String> details = new StartDiagnosis(context, snapshot).sentences();
+    List<String> details = new StartDiagnosis(context, snapshot).findProblems();
     String pods = NumberFormat.countWithNoun(context.pods().size(), "pod");
     String time = formatSeconds(context.now() - begin);
     if (!hasFormed || !details.isEmpty()) {
@@ -119,14 +119,14 @@ final class ClusterStart implements StepActions {
         && !workload.object().node().textAt("spec", "podManagementPolicy").equals("Parallel");
   }
 
-  private boolean awaitFormed(long end)
+  private boolean awaitFormed(long deadline)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     CompletableFuture<List<List<String>>> quorum = context.send(REQUEST_TIMEOUT, "quorum");
     CompletableFuture<List<List<String>>> cluster = context.send(REQUEST_TIMEOUT, "cluster");
     String last = "";
     long quietSince = context.now();
     long formedSince = Long.MAX_VALUE;
-    while (context.now() < end) {
+    while (context.now() < deadline) {
       context.sleepAndSupervise();
       if (!quorum.isDone() || !cluster.isDone()) {
         continue;
@@ -141,7 +141,7 @@ final class ClusterStart implements StepActions {
       }
       PodSupervisor supervisor = context.supervisor();
       boolean isHopeless = supervisor.failedPods().containsAll(supervisor.podsThatShouldRun())
-          || context.pods().stream().anyMatch(pod -> supervisor.failures(pod) >= MAX_FAILURES);
+          || context.pods().stream().anyMatch(pod -> supervisor.failureCount(pod) >= MAX_FAILURES);
       if (isHopeless || context.now() - quietSince > STALL_TIMEOUT) {
         return false;
       }
@@ -155,7 +155,7 @@ final class ClusterStart implements StepActions {
   private List<String> podStates() {
     PodSupervisor supervisor = context.supervisor();
     return context.pods().stream()
-        .map(pod -> supervisor.isReady(pod) + " " + supervisor.failures(pod))
+        .map(pod -> supervisor.isReady(pod) + " " + supervisor.failureCount(pod))
         .toList();
   }
 

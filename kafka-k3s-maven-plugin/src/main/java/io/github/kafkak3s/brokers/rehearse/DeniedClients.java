@@ -35,7 +35,7 @@ record DeniedClients(RehearsalContext context) {
   }
 
   private static String describe(RefusedClient client) {
-    return "a client connects to listener " + client.listener() + " with " + client.what();
+    return "a client connects to listener " + client.listener() + " with " + client.description();
   }
 
   /** Returns the text to append to the step summary if all clients were rejected. */

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 final class DiskLoss implements StepActions {
   /** How long the voters with empty disks run before the other pods start, in ms. */
-  private static final long HEAD_START = 5_000;
+  private static final long HEAD_START_MILLIS = 5_000;
 
   private final RehearsalContext context;
   private final Expectation model;
@@ -65,18 +65,18 @@ final class DiskLoss implements StepActions {
   }
 
   /** Destroys the disks of the given brokers and returns whether all guarantees held. */
-  private boolean loseReplicas(List<String> copies)
+  private boolean loseReplicas(List<String> replicaPods)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    List<PodHandle> pods = copies.stream().map(context::pod).toList();
-    String event = LostDisks.describeDiskLoss(copies);
+    List<PodHandle> pods = replicaPods.stream().map(context::pod).toList();
+    String event = LostDisks.describeDiskLoss(replicaPods);
     context.reportAction(Step.DISKS, event);
     context.supervisor().kill(pods);
-    LostDisks.restartPods(context, Step.DISKS, pods, copies);
+    LostDisks.restartPods(context, Step.DISKS, pods, replicaPods);
     awaitReadyAndPause(context.pods());
     Prediction claim = recordPrediction(
         event,
-        copies,
-        guarantees.findCoveringGuarantee(Promise.DURABILITY, copies, model),
+        replicaPods,
+        guarantees.findCoveringGuarantee(Promise.DURABILITY, replicaPods, model),
         Optional.of(false),
         "");
     return claim.observed().isPresent() && !claim.isBroken();
@@ -124,7 +124,7 @@ final class DiskLoss implements StepActions {
   private void awaitReadyAndPause(List<PodHandle> pods)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     context.await(RehearsalContext.START_TIMEOUT, () -> context.supervisor().areReady(pods));
-    context.await(HEAD_START, () -> false);
+    context.await(HEAD_START_MILLIS, () -> false);
   }
 
   /** Reads every partition and records how many records were lost since the previous check. */
@@ -133,14 +133,15 @@ final class DiskLoss implements StepActions {
       List<String> pods,
       Optional<String> guarantee,
       Optional<Boolean> expected,
-      String why)
+      String explanation)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     boolean isRead = Verification.readAll(context, details);
     Rehearsal.Traffic traffic = context.ledger().traffic(context.now());
     long gone = traffic.lost() - known;
     known = traffic.lost();
     String figure = isRead
-        ? "%s of %s acknowledged records are lost".formatted(gone, traffic.acknowledged()) + why
+        ? "%s of %s acknowledged records are lost".formatted(gone, traffic.acknowledged())
+            + explanation
         : "the remaining records could not be read";
     summaries.add(event + ": " + figure);
     Prediction claim = new Prediction(
@@ -160,10 +161,10 @@ final class DiskLoss implements StepActions {
    * original disks are reattached. In that case, data loss is only predicted if the model expects
    * the voters with empty disks to form a quorum.
    */
-  private Optional<Boolean> predictRecordsSurvive(List<String> empty, boolean isRefused) {
+  private Optional<Boolean> predictRecordsSurvive(List<String> emptiedPods, boolean isRefused) {
     Optional<MinimalFailure> smallest = model.smallestLoss();
     return isRefused && smallest.filter(each -> each.cause().isQuorum()).isEmpty()
         ? smallest.map(each -> true)
-        : model.survivesDiskLoss(empty, context.recorder().replicas());
+        : model.survivesDiskLoss(emptiedPods, context.recorder().replicas());
   }
 }

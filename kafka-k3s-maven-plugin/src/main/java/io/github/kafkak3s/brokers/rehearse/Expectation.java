@@ -67,7 +67,7 @@ final class Expectation {
    */
   List<String> podsToKill(Guarantee guarantee) {
     return smallestFailure(guarantee).stream()
-        .flatMap(smallest -> smallest.failed().stream())
+        .flatMap(smallest -> smallest.failedPods().stream())
         .limit(guarantee.failures())
         .flatMap(List::stream)
         .toList();
@@ -90,7 +90,7 @@ final class Expectation {
   boolean isBrokenByConcurrentUpdates(Promise promise) {
     List<String> planned = smallestFailure(promise, Failure.ROLL)
         .filter(found -> found.size() == 0)
-        .map(MinimalFailure::planned)
+        .map(MinimalFailure::restartingPods)
         .orElse(List.of());
     long workloads = nodes.stream()
         .filter(node -> planned.contains(node.podName()))
@@ -104,18 +104,18 @@ final class Expectation {
    * Predicts whether a promise holds while some pods are down; empty if the model has no result.
    *
    * @param topics the topics that receive traffic, by name
-   * @param before the replica assignment of each partition when the pods went down
+   * @param assignments the replica assignment of each partition when the pods went down
    */
   Optional<Boolean> predictHolds(
       Promise promise,
-      Collection<String> away,
+      Collection<String> downPods,
       Map<String, RehearsalContext.Topic> topics,
-      Map<String, Replicas> before) {
+      Map<String, Replicas> assignments) {
     Optional<MinimalFailure> smallest = smallestFailure(promise, Failure.POD);
-    if (smallest.isEmpty() || away.size() < smallest.get().size()) {
+    if (smallest.isEmpty() || downPods.size() < smallest.get().size()) {
       return smallest.map(each -> true);
     }
-    boolean hasQuorum = hasQuorum(away);
+    boolean hasQuorum = hasQuorum(downPods);
     return switch (promise) {
       case CONTROL -> Optional.of(hasQuorum);
       case WRITES -> {
@@ -123,19 +123,19 @@ final class Expectation {
         // in-sync replica is down, while new producers fail. So make no prediction if the quorum is
         // lost but all in-sync replicas are running.
         boolean isAwaited =
-            before.values().stream().anyMatch(each -> !disjoint(each.inSync(), away));
+            assignments.values().stream().anyMatch(each -> !disjoint(each.inSync(), downPods));
         yield !hasQuorum && !isAwaited
             ? Optional.empty()
             : Optional.of(hasQuorum
-                && before.entrySet().stream()
-                    .allMatch(each -> survivingReplicas(each.getValue(), away)
+                && assignments.entrySet().stream()
+                    .allMatch(each -> survivingReplicas(each.getValue(), downPods)
                         >= topics.get(topicOfPartition(each.getKey())).minIsr()));
       }
       case READS ->
-        Optional.of(before.values().stream()
-            .allMatch(each ->
-                survivingReplicas(each, away) > 0 && (hasQuorum || !away.contains(each.leader()))));
-      case DURABILITY -> survivesDiskLoss(away, before);
+        Optional.of(assignments.values().stream()
+            .allMatch(each -> survivingReplicas(each, downPods) > 0
+                && (hasQuorum || !downPods.contains(each.leader()))));
+      case DURABILITY -> survivesDiskLoss(downPods, assignments);
     };
   }
 
@@ -145,18 +145,20 @@ final class Expectation {
    *
    * @param replicas the replica assignment of each partition
    */
-  Optional<Boolean> survivesDiskLoss(Collection<String> lost, Map<String, Replicas> replicas) {
+  Optional<Boolean> survivesDiskLoss(
+      Collection<String> emptiedPods, Map<String, Replicas> replicas) {
     Optional<MinimalFailure> smallest = smallestLoss();
-    if (smallest.isEmpty() || lost.size() < smallest.get().size()) {
+    if (smallest.isEmpty() || emptiedPods.size() < smallest.get().size()) {
       return smallest.map(each -> true);
     }
-    if (replicas.values().stream().anyMatch(each -> lost.containsAll(each.all()))) {
+    if (replicas.values().stream().anyMatch(each -> emptiedPods.containsAll(each.all()))) {
       return Optional.of(false);
     }
     // If a majority of voters lose their disks, predict data loss only if the smallest failure in
     // the model is the loss of the quorum. Otherwise make no prediction, because the model does not
     // show whether the empty disks get formatted.
-    boolean isQuorumLost = lost.stream().filter(voters::contains).count() > voters.size() / 2;
+    boolean isQuorumLost =
+        emptiedPods.stream().filter(voters::contains).count() > voters.size() / 2;
     return isQuorumLost
         ? smallest.filter(each -> each.cause().isQuorum()).map(each -> false)
         : Optional.of(true);
@@ -194,12 +196,12 @@ final class Expectation {
   }
 
   /** Returns whether a majority of voters is still running while the given pods are down. */
-  boolean hasQuorum(Collection<String> away) {
-    return voters.stream().filter(voter -> !away.contains(voter)).count() > voters.size() / 2;
+  boolean hasQuorum(Collection<String> downPods) {
+    return voters.stream().filter(voter -> !downPods.contains(voter)).count() > voters.size() / 2;
   }
 
-  private static long survivingReplicas(Replicas replicas, Collection<String> away) {
-    return replicas.all().stream().filter(pod -> !away.contains(pod)).count();
+  private static long survivingReplicas(Replicas replicas, Collection<String> downPods) {
+    return replicas.all().stream().filter(pod -> !downPods.contains(pod)).count();
   }
 
   /** Returns the topic part of a partition name such as {@code topic-0}. */

@@ -32,15 +32,15 @@ final class FailureSets {
   /**
    * Returns the failure sets, smallest first, each sorted by pod name.
    *
-   * @param disks sets of pods that must be down together to lose their disks
-   * @param areSinglesDone whether to omit single-pod sets because they were already tested
+   * @param diskLossSets sets of pods that must be down together to lose their disks
+   * @param omitSinglePods whether to omit single-pod sets because they were already tested
    */
   static List<List<String>> of(
       RehearsalContext context,
       Expectation model,
       List<Guarantee> guarantees,
-      List<List<String>> disks,
-      boolean areSinglesDone) {
+      List<List<String>> diskLossSets,
+      boolean omitSinglePods) {
     FailureSets found = new FailureSets(context);
     for (Promise promise : List.of(Promise.CONTROL, Promise.WRITES, Promise.READS)) {
       model.smallestFailure(promise, Failure.POD).ifPresent(each -> found.add(promise, each));
@@ -50,11 +50,11 @@ final class FailureSets {
         .forEach(each -> found.addIfNotEmpty(model.podsToKill(each)));
     // Add each set of pods that must lose their disks, unless an existing set already contains all
     // of those pods.
-    disks.stream()
+    diskLossSets.stream()
         .filter(set -> found.sets.stream().noneMatch(each -> each.containsAll(set)))
         .forEach(found::addIfNotEmpty);
     return found.sets.stream()
-        .filter(set -> set.size() > (areSinglesDone ? 1 : 0))
+        .filter(set -> set.size() > (omitSinglePods ? 1 : 0))
         .sorted(Comparator.comparing(List::size))
         .toList();
   }

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  */
 final class Failures implements StepActions {
   /** The time to wait in addition to Kafka's own timeouts, in ms, in case the machine is busy. */
-  private static final long RESERVE = 3_000;
+  private static final long MARGIN_MILLIS = 3_000;
 
-  private static final long LONG_RESERVE = 30_000;
+  private static final long LONG_MARGIN_MILLIS = 30_000;
 
   private final RehearsalContext context;
   private final Step step;
@@ -37,7 +37,8 @@ final class Failures implements StepActions {
    * Creates the step.
    *
    * @param sets the sets of pods to kill together, each sorted by pod name
-   * @param next pods that may stay down afterwards, because the next step starts by killing them
+   * @param nextStepPods pods that may stay down afterwards, because the next step starts by killing
+   *     them
    */
   Failures(
       RehearsalContext context,
@@ -46,14 +47,14 @@ final class Failures implements StepActions {
       Guarantees guarantees,
       LostDisks disks,
       List<List<String>> sets,
-      List<String> next) {
+      List<String> nextStepPods) {
     this.context = context;
     this.step = step;
     this.model = model;
     this.guarantees = guarantees;
     this.disks = disks;
     this.sets = sets;
-    this.next = next;
+    this.next = nextStepPods;
     this.timeouts = longestConfiguredTimeout("broker.session.timeout.ms")
         + longestConfiguredTimeout("controller.quorum.fetch.timeout.ms")
         + 2 * longestConfiguredTimeout("controller.quorum.election.timeout.ms");
@@ -125,7 +126,7 @@ final class Failures implements StepActions {
     Function<Promise, Optional<Boolean>> expected =
         promise -> model.predictHolds(promise, away, context.topics(), replicas);
     Outage absence = new Outage(context, away, expected);
-    absence.watch(timeouts + RESERVE, timeouts + LONG_RESERVE);
+    absence.watch(timeouts + MARGIN_MILLIS, timeouts + LONG_MARGIN_MILLIS);
     String all = before.isEmpty()
         ? event
         : event + " while " + RehearsalContext.joinNames(before, " is down", " are down");
@@ -135,18 +136,19 @@ final class Failures implements StepActions {
   }
 
   private void recordPrediction(
-      Promise promise, String event, Outage absence, Optional<Boolean> expected) {
+      Promise promise, String event, Outage outage, Optional<Boolean> expected) {
     Prediction claim = new Prediction(
         promise,
         event,
-        absence.away(),
-        guarantees.findCoveringGuarantee(promise, absence.away(), model),
+        outage.downPods(),
+        guarantees.findCoveringGuarantee(promise, outage.downPods(), model),
         expected,
-        Optional.of(absence.holds(promise)),
-        absence.describeMeasurement(promise));
+        Optional.of(outage.holds(promise)),
+        outage.describeMeasurement(promise));
     context.predictions().add(claim);
     if (claim.isBroken()) {
-      details.add("%s stop when %s: %s".formatted(promise.displayName(), event, claim.figure()));
+      details.add(
+          "%s stop when %s: %s".formatted(promise.displayName(), event, claim.measurement()));
     }
     if (claim.isDisagreement()) {
       details.add("the model predicts that %s %s when %s, but on the brokers: %s; this is a bug of"
@@ -154,7 +156,7 @@ final class Failures implements StepActions {
                   promise.displayName(),
                   expected.get() ? "continue" : "stop",
                   event,
-                  claim.figure())
+                  claim.measurement())
           + " this plugin");
     }
   }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The guarantees declared in kafka.yaml, and the implicit guarantees expected of every cluster. */
-record Guarantees(List<Guarantee> written) {
+record Guarantees(List<Guarantee> declaredGuarantees) {
   /** The implicit guarantee for every cluster with more than one broker. */
-  static final String ROLL = "writes continue during a rolling update";
+  static final String ROLLING_UPDATE = "writes continue during a rolling update";
 
   /** The implicit guarantee that every cluster applies its topic replication settings. */
-  static final String TOPICS = "topics get the configured replicas and min.insync.replicas";
+  static final String TOPIC_SETTINGS = "topics get the configured replicas and min.insync.replicas";
 
   /**
    * The implicit guarantee that acknowledged records survive, provided that no more disks are lost
@@ -33,7 +33,7 @@ record Guarantees(List<Guarantee> written) {
    * pods that the model places on the n failed Kubernetes nodes or zones.
    */
   Optional<String> findCoveringGuarantee(Promise promise, List<String> pods, Expectation model) {
-    return written.stream()
+    return declaredGuarantees.stream()
         .filter(each -> each.promise() == promise)
         .filter(each -> each.failures() >= pods.size() || model.podsToKill(each).containsAll(pods))
         .map(Guarantees::describe)
@@ -43,7 +43,7 @@ record Guarantees(List<Guarantee> written) {
   /** Describes each guarantee that the rehearsal cannot test. */
   List<String> untestedGuarantees(Expectation model) {
     List<String> untried = new ArrayList<>();
-    for (Guarantee each : written) {
+    for (Guarantee each : declaredGuarantees) {
       if (each.promise() != Promise.DURABILITY && model.smallestFailure(each).isEmpty()) {
         untried.add("the guarantee %s: it is not known which pods a %s failure takes down"
             .formatted(describe(each), each.domain().displayName()));

@@ -34,14 +34,14 @@ final class LostDisks {
   /**
    * Creates an instance with no planned losses.
    *
-   * @param isWanted whether to destroy disks at all; true only if all records are verified
+   * @param isEnabled whether to destroy disks at all; true only if all records are verified
    *     afterwards
    */
-  LostDisks(RehearsalContext context, Expectation model, Guarantees guarantees, boolean isWanted) {
+  LostDisks(RehearsalContext context, Expectation model, Guarantees guarantees, boolean isEnabled) {
     this.context = context;
     this.model = model;
     this.guarantees = guarantees;
-    this.isWanted = isWanted;
+    this.isWanted = isEnabled;
     this.tolerated = model.smallestLoss().map(MinimalFailure::toleratedFailures).orElse(0);
   }
 
@@ -51,7 +51,7 @@ final class LostDisks {
    */
   List<List<String>> plannedPodSets() {
     if (planned.isEmpty() && isWanted) {
-      guarantees.written().stream()
+      guarantees.declaredGuarantees().stream()
           .filter(each -> each.promise() == Promise.DURABILITY)
           // Skip guarantees in which each failure affects only one pod, because the disk losses
           // planned below test those too.
@@ -94,9 +94,9 @@ final class LostDisks {
    *
    * @return a message for each pod that cannot start
    */
-  List<String> restartPods(Step step, List<PodHandle> away)
+  List<String> restartPods(Step step, List<PodHandle> downPods)
       throws LocalException, InterruptedException {
-    List<String> names = away.stream().map(PodHandle::name).toList();
+    List<String> names = downPods.stream().map(PodHandle::name).toList();
     List<String> lost = plannedPodSets().stream()
         .filter(set -> names.containsAll(set)
             && losses.stream().noneMatch(loss -> loss.pods().containsAll(set)))
@@ -105,7 +105,7 @@ final class LostDisks {
     if (!lost.isEmpty()) {
       context.reportAction(step, describeDiskLoss(lost));
     }
-    List<String> refused = restartPods(context, step, away, lost);
+    List<String> refused = restartPods(context, step, downPods, lost);
     if (!lost.isEmpty()) {
       String howBack =
           "; " + RehearsalContext.joinNames(refused, " formatted its", " formatted their")
@@ -123,16 +123,16 @@ final class LostDisks {
    * @return the pods that refused to format their disks at first
    */
   static List<String> restartPods(
-      RehearsalContext context, Step step, List<PodHandle> away, List<String> lost)
+      RehearsalContext context, Step step, List<PodHandle> downPods, List<String> lost)
       throws LocalException, InterruptedException {
     for (String pod : lost) {
       context.pod(pod).loseDisks();
     }
-    List<String> names = away.stream().map(PodHandle::name).toList();
+    List<String> names = downPods.stream().map(PodHandle::name).toList();
     context.reportAction(step, RehearsalContext.joinNames(names, " comes back", " come back"));
-    context.supervisor().start(away);
+    context.supervisor().start(downPods);
     List<String> refused = lost.stream()
-        .filter(pod -> context.supervisor().refusal(context.pod(pod)).isPresent())
+        .filter(pod -> context.supervisor().formatError(context.pod(pod)).isPresent())
         .toList();
     for (String name : refused) {
       PodHandle pod = context.pod(name);
@@ -151,7 +151,7 @@ final class LostDisks {
   /** Returns a message for each pod that refused to format its empty disks. */
   static List<String> formatRefusalMessages(RehearsalContext context, List<String> pods) {
     return pods.stream()
-        .flatMap(pod -> context.supervisor().refusal(context.pod(pod)).stream()
+        .flatMap(pod -> context.supervisor().formatError(context.pod(pod)).stream()
             .map(words -> pod + " does not start: " + words))
         .toList();
   }
@@ -197,20 +197,22 @@ final class LostDisks {
    * Returns a prediction for each simulated disk loss, and one for losing more disks than the
    * cluster tolerates.
    *
-   * @param holds whether all acknowledged records were found
-   * @param figure a description of how many records were found
-   * @param isEndTried whether a later step tests losing more disks than the cluster tolerates
+   * @param allRecordsFound whether all acknowledged records were found
+   * @param measurement a description of how many records were found
+   * @param isDiskStepEnabled whether a later step tests losing more disks than the cluster
+   *     tolerates
    */
-  List<Prediction> predictions(boolean holds, String figure, boolean isEndTried) {
+  List<Prediction> predictions(
+      boolean allRecordsFound, String measurement, boolean isDiskStepEnabled) {
     List<Prediction> claims = new ArrayList<>();
     for (Loss loss : losses) {
       claims.add(prediction(
           loss.pods(),
           model.survivesDiskLoss(loss.pods(), context.recorder().replicas()),
-          Optional.of(holds),
-          figure + loss.restartNote()));
+          Optional.of(allRecordsFound),
+          measurement + loss.restartNote()));
     }
-    if (isWanted && !isEndTried) {
+    if (isWanted && !isDiskStepEnabled) {
       model
           .smallestLoss()
           .filter(each -> each.size() > 0)
@@ -224,7 +226,10 @@ final class LostDisks {
   }
 
   private Prediction prediction(
-      List<String> pods, Optional<Boolean> expected, Optional<Boolean> observed, String figure) {
+      List<String> pods,
+      Optional<Boolean> expected,
+      Optional<Boolean> observed,
+      String measurement) {
     return new Prediction(
         Promise.DURABILITY,
         describeDiskLoss(pods),
@@ -232,7 +237,7 @@ final class LostDisks {
         guarantees.findCoveringGuarantee(Promise.DURABILITY, pods, model),
         expected,
         observed,
-        figure);
+        measurement);
   }
 
   static String describeDiskLoss(List<String> pods) {
@@ -241,7 +246,7 @@ final class LostDisks {
 
   /** Describes each durability guarantee that no disk loss has tested. */
   List<String> untestedGuarantees() {
-    return guarantees.written().stream()
+    return guarantees.declaredGuarantees().stream()
         .filter(each -> each.promise() == Promise.DURABILITY)
         .filter(each -> losses.stream().noneMatch(loss -> coversGuarantee(each, loss.pods())))
         .map(each ->

@@ -24,7 +24,7 @@ final class Outage {
    */
   static final List<Promise> PROMISES = List.of(Promise.WRITES, Promise.READS, Promise.CONTROL);
 
-  private static final long PROBE = 60_000;
+  private static final long PROBE_TIMEOUT_MILLIS = 60_000;
 
   private final RehearsalContext context;
   private final List<String> away;
@@ -43,16 +43,18 @@ final class Outage {
    * @param expected the model's prediction for each promise
    */
   Outage(
-      RehearsalContext context, List<String> away, Function<Promise, Optional<Boolean>> expected) {
+      RehearsalContext context,
+      List<String> downPods,
+      Function<Promise, Optional<Boolean>> expected) {
     this.context = context;
-    this.away = List.copyOf(away);
+    this.away = List.copyOf(downPods);
     this.expected = expected;
     this.begin = context.now();
     this.end = begin;
-    this.probe = context.send(PROBE, "control", "drill-probe-" + begin);
+    this.probe = context.send(PROBE_TIMEOUT_MILLIS, "control", "drill-probe-" + begin);
   }
 
-  List<String> away() {
+  List<String> downPods() {
     return away;
   }
 
@@ -74,7 +76,7 @@ final class Outage {
   }
 
   /** Returns the duration of the outage so far, in ms. */
-  long length() {
+  long durationMillis() {
     return end - begin;
   }
 
@@ -82,24 +84,24 @@ final class Outage {
    * Returns whether the outage has been observed for long enough. This is the case once every
    * operation has either succeeded, or has kept failing as predicted for the minimum time.
    *
-   * @param enough the minimum time to observe an operation that is predicted to fail, in ms
+   * @param minMillis the minimum time to observe an operation that is predicted to fail, in ms
    */
-  boolean isConclusive(long enough) {
+  boolean isConclusive(long minMillis) {
     return observablePromises().stream()
-        .allMatch(promise ->
-            holds(promise) || length() >= enough && !expected.apply(promise).orElse(true));
+        .allMatch(promise -> holds(promise)
+            || durationMillis() >= minMillis && !expected.apply(promise).orElse(true));
   }
 
   /**
    * Observes the outage until {@link #isConclusive} returns true or the maximum time has passed.
    * Both times are in ms.
    */
-  void watch(long enough, long most)
+  void watch(long minMillis, long maxMillis)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
     do {
       context.sleepAndSupervise();
       poll();
-    } while (!isConclusive(enough) && length() < most);
+    } while (!isConclusive(minMillis) && durationMillis() < maxMillis);
   }
 
   /**
@@ -126,7 +128,7 @@ final class Outage {
     Long at = held.get(promise);
     if (promise == Promise.CONTROL) {
       return at == null
-          ? "no topic could be created in " + formatSeconds(length())
+          ? "no topic could be created in " + formatSeconds(durationMillis())
           : "a topic was created after " + formatSeconds(at - begin);
     }
     boolean isWrites = promise == Promise.WRITES;
@@ -138,6 +140,6 @@ final class Outage {
         .formatted(
             RehearsalContext.joinNames(isWrites ? unwritten : unread),
             isWrites ? "acknowledged nothing" : "could not be read",
-            formatSeconds(length()));
+            formatSeconds(durationMillis()));
   }
 }

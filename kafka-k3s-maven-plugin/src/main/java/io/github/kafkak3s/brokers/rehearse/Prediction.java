@@ -9,21 +9,21 @@ import java.util.Optional;
  *
  * @param promise the capability under test, such as writes or durability
  * @param event the failure or action, such as {@code kafka-1 and kafka-2 are killed}
- * @param away the pods that were down, in order; empty for a rolling update
+ * @param downPods the pods that were down, in order; empty for a rolling update
  * @param guarantee the guarantee that covers the event, such as {@code writes: 1 node failure}, if
  *     any
  * @param model whether the model predicts that the promise holds; empty if the model has no result
  * @param observed whether the promise held on the brokers; empty if it could not be observed
- * @param figure the measurement, such as {@code first acknowledgement after 9.4 s}
+ * @param measurement the measurement, such as {@code first acknowledgement after 9.4 s}
  */
 public record Prediction(
     Promise promise,
     String event,
-    List<String> away,
+    List<String> downPods,
     Optional<String> guarantee,
     Optional<Boolean> model,
     Optional<Boolean> observed,
-    String figure) {
+    String measurement) {
   /** Returns whether both a prediction and an observation exist. */
   public boolean isCompared() {
     return model.isPresent() && observed.isPresent();

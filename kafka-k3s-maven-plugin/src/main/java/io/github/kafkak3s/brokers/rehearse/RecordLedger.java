@@ -11,7 +11,7 @@ import java.util.TreeMap;
  */
 final class RecordLedger {
   /** The width of a latency bucket, in ms. */
-  static final int BUCKET = 250;
+  static final int BUCKET_MILLIS = 250;
 
   private final Map<String, PartitionState> ledger = new TreeMap<>();
   private final TreeMap<Long, Timeline.Latency> buckets = new TreeMap<>();
@@ -55,13 +55,13 @@ final class RecordLedger {
     return ledger.computeIfAbsent(partition, each -> new PartitionState());
   }
 
-  synchronized void sent(String partition, long number, long at) {
+  synchronized void recordSend(String partition, long number, long at) {
     PartitionState account = of(partition);
     account.sent++;
     account.waiting.put(number, at);
   }
 
-  synchronized void acknowledged(String partition, int number, long sentAt, long at) {
+  synchronized void recordAcknowledgement(String partition, int number, long sentAt, long at) {
     PartitionState account = of(partition);
     longest = longest.longerOf(account.gap(partition, at));
     account.waiting.remove((long) number);
@@ -71,8 +71,8 @@ final class RecordLedger {
     addToLatencyBucket(at, 1, at - sentAt, 0);
   }
 
-  synchronized void failed(String partition, int number, long at, String why) {
-    lastFailure = why;
+  synchronized void recordFailure(String partition, int number, long at, String error) {
+    lastFailure = error;
     PartitionState account = of(partition);
     longest = longest.longerOf(account.gap(partition, at));
     account.waiting.remove((long) number);
@@ -81,33 +81,33 @@ final class RecordLedger {
   }
 
   private void addToLatencyBucket(long at, int count, long latency, int failed) {
-    long start = at / BUCKET * BUCKET;
+    long start = at / BUCKET_MILLIS * BUCKET_MILLIS;
     buckets.merge(
         start,
         new Timeline.Latency(start, count, latency, failed),
         (one, other) -> new Timeline.Latency(
             start,
             one.count() + other.count(),
-            Math.max(one.worst(), other.worst()),
+            Math.max(one.maxLatency(), other.maxLatency()),
             one.failed() + other.failed()));
   }
 
   /** Marks a record as received by the consumer that follows the end of the partition. */
-  synchronized void read(String partition, int number) {
+  synchronized void recordConsumption(String partition, int number) {
     of(partition).read.set(number);
   }
 
   /** Records a successful read of a partition's oldest record, requested at the given time. */
-  synchronized void found(String partition, long askedAt) {
+  synchronized void recordProbeRead(String partition, long requestTime) {
     PartitionState account = of(partition);
-    account.found = Math.max(account.found, askedAt);
+    account.found = Math.max(account.found, requestTime);
   }
 
   /**
    * Stores the record numbers found in a full read of a partition, as ranges like
    * {@code 0-17,19-20}.
    */
-  synchronized void verified(String partition, String ranges) {
+  synchronized void recordFullRead(String partition, String ranges) {
     PartitionState account = of(partition);
     account.isVerified = true;
     account.verified.clear();

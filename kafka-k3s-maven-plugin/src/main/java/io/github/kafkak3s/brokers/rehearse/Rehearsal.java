@@ -11,11 +11,11 @@ import java.util.List;
  * @param release the Kafka release that ran, such as {@code 4.3.1}
  * @param pods the pods that ran
  * @param steps the step results, in execution order
- * @param claims the predictions and observations, in execution order
+ * @param predictions the predictions and observations, in execution order
  * @param traffic the client statistics
  * @param timeline the recorded state changes and events
- * @param replacements the differences between the bundle and the local cluster
- * @param leftOut descriptions of the parts of the bundle that were not tested
+ * @param localChanges the differences between the bundle and the local cluster
+ * @param untestedParts descriptions of the parts of the bundle that were not tested
  */
 public record Rehearsal(
     String file,
@@ -23,11 +23,11 @@ public record Rehearsal(
     String release,
     List<PodInfo> pods,
     List<StepResult> steps,
-    List<Prediction> claims,
+    List<Prediction> predictions,
     Traffic traffic,
     Timeline timeline,
-    List<LocalChange> replacements,
-    List<String> leftOut) {
+    List<LocalChange> localChanges,
+    List<String> untestedParts) {
   /**
    * A pod that took part in the rehearsal.
    *
@@ -77,11 +77,11 @@ public record Rehearsal(
    */
   public Verdict verdict() {
     boolean isBroken = steps.stream().anyMatch(step -> step.outcome() == StepResult.Outcome.FAILED)
-        || claims.stream().anyMatch(Prediction::isBroken);
+        || predictions.stream().anyMatch(Prediction::isBroken);
     if (isBroken) {
       return Verdict.BROKEN;
     }
-    if (claims.stream().anyMatch(Prediction::isDisagreement)) {
+    if (predictions.stream().anyMatch(Prediction::isDisagreement)) {
       return Verdict.DISAGREES;
     }
     return steps.stream().anyMatch(step -> step.outcome() == StepResult.Outcome.UNFINISHED)

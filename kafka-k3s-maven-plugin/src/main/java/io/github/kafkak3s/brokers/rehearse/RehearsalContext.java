@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 /**
  * The cluster under test and the results of the rehearsal so far.
  *
- * @param limit the rehearsal's deadline, in ms since its start
+ * @param deadline the rehearsal's deadline, in ms since its start
  * @param predictions the predictions recorded so far
- * @param replacements the differences from the manifests that the rehearsal itself introduces
- * @param leftOut descriptions of the features that were not tested
+ * @param localChanges the differences from the manifests that the rehearsal itself introduces
+ * @param untestedParts descriptions of the features that were not tested
  * @param refusedClients the clients that the brokers must reject
  * @param topics the topics that receive traffic, by name
  */
@@ -35,17 +35,17 @@ record RehearsalContext(
     RecordLedger ledger,
     TimelineRecorder recorder,
     RehearsalClock clock,
-    long limit,
+    long deadline,
     ProgressListener progress,
     List<Prediction> predictions,
-    List<LocalChange> replacements,
-    List<String> leftOut,
+    List<LocalChange> localChanges,
+    List<String> untestedParts,
     List<RefusedClient> refusedClients,
     Map<String, Topic> topics) {
   /** How long pods may take to start or to catch up on a busy machine, in ms. */
   static final long START_TIMEOUT = 150_000;
 
-  private static final long TICK = 100;
+  private static final long POLL_INTERVAL_MILLIS = 100;
 
   /**
    * A topic that receives test traffic. {@code minIsr} is the value of {@code min.insync.replicas}
@@ -102,7 +102,7 @@ record RehearsalContext(
   }
 
   void reportProgress(Step step, String text) {
-    progress.onProgress(step.word() + ": " + text, false);
+    progress.onProgress(step.label() + ": " + text, false);
   }
 
   /**
@@ -115,8 +115,8 @@ record RehearsalContext(
   }
 
   /** Records a difference from the manifests; see {@link LocalChange}. */
-  void recordDifference(List<String> pods, String what, String from, String to, String why) {
-    replacements.add(new LocalChange(pods, what, from, to, why));
+  void recordDifference(List<String> pods, String subject, String from, String to, String reason) {
+    localChanges.add(new LocalChange(pods, subject, from, to, reason));
   }
 
   /**
@@ -156,15 +156,15 @@ record RehearsalContext(
   /**
    * Waits for a condition, supervising the pods meanwhile.
    *
-   * @param bound the maximum wait, in ms
+   * @param timeoutMillis the maximum wait, in ms
    * @return whether the condition became true
    */
-  boolean await(long bound, BooleanSupplier done)
+  boolean await(long timeoutMillis, BooleanSupplier condition)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    long end = now() + bound;
+    long end = now() + timeoutMillis;
     do {
       sleepAndSupervise();
-      if (done.getAsBoolean()) {
+      if (condition.getAsBoolean()) {
         return true;
       }
     } while (now() < end);
@@ -173,10 +173,10 @@ record RehearsalContext(
 
   /** Sleeps briefly, restarts failed pods and checks the rehearsal's deadline. */
   void sleepAndSupervise() throws RehearsalTimeoutException, LocalException, InterruptedException {
-    clock.sleep(TICK);
+    clock.sleep(POLL_INTERVAL_MILLIS);
     client.requireRunning();
     supervisor.restartAndPoll();
-    if (now() > limit) {
+    if (now() > deadline) {
       throw new RehearsalTimeoutException();
     }
   }
@@ -216,7 +216,7 @@ record RehearsalContext(
    * Joins names into a phrase and appends the singular or plural suffix, as in "kafka-0 and kafka-1
    * come back".
    */
-  static String joinNames(List<String> names, String ofOne, String ofSeveral) {
-    return joinNames(names) + (names.size() == 1 ? ofOne : ofSeveral);
+  static String joinNames(List<String> names, String singularSuffix, String pluralSuffix) {
+    return joinNames(names) + (names.size() == 1 ? singularSuffix : pluralSuffix);
   }
 }

@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /** Runs the steps of a rehearsal. */
 public final class RehearsalRun {
-  private static final String CLIENT = "io.github.kafkak3s.brokers.local.child.RehearsalClient";
+  private static final String CLIENT_MAIN_CLASS =
+      "io.github.kafkak3s.brokers.local.child.RehearsalClient";
   private static final String CLIENT_HEAP = "96m";
 
   private final RehearsalContext context;
@@ -74,7 +75,7 @@ public final class RehearsalRun {
         List.of(local.clientProperties(local.clientListener()).toString(), Long.toString(zero));
     Path log = local.pods().get(0).log().resolveSibling("drill-clients.log");
     try (ClientProcess client = new ClientProcess(
-        local.startChild(CLIENT, CLIENT_HEAP, arguments, log),
+        local.startChild(CLIENT_MAIN_CLASS, CLIENT_HEAP, arguments, log),
         log,
         new ClientEvents(ledger, recorder))) {
       RehearsalContext context = new RehearsalContext(
@@ -90,7 +91,7 @@ public final class RehearsalRun {
           settings,
           () -> Provisioner.start(bundle, local));
       run.run();
-      return run.buildResult(local.replacements(), local.leftOut());
+      return run.buildResult(local.localChanges(), local.untestedParts());
     }
   }
 
@@ -100,7 +101,7 @@ public final class RehearsalRun {
         StepResult result = runOrSkipStep(step, context.now());
         results.add(result);
         boolean isTried = result.outcome() != Outcome.SKIPPED;
-        context.progress().onProgress(step.word() + ": " + result.summary(), isTried);
+        context.progress().onProgress(step.label() + ": " + result.summary(), isTried);
       }
     }
   }
@@ -122,7 +123,7 @@ public final class RehearsalRun {
   }
 
   private StepResult runStep(Step step, long from) throws LocalException, InterruptedException {
-    context.recorder().recordAction(step.word(), from);
+    context.recorder().recordAction(step.label(), from);
     try {
       StepActions.Result result = actionsFor(step).run();
       List<String> problems = context.recorder().takeClientErrors();
@@ -162,9 +163,9 @@ public final class RehearsalRun {
     };
   }
 
-  private List<List<String>> failureSets(boolean areSinglesDone) {
+  private List<List<String>> failureSets(boolean omitSinglePods) {
     return FailureSets.of(
-        context, model, guarantees.written(), disks.plannedPodSets(), areSinglesDone);
+        context, model, guarantees.declaredGuarantees(), disks.plannedPodSets(), omitSinglePods);
   }
 
   private StepActions createFailureStep(Step step, List<List<String>> sets, List<String> next) {
@@ -194,12 +195,12 @@ public final class RehearsalRun {
         : Optional.of("not tried, because " + context.describeUnhealthy());
   }
 
-  Rehearsal buildResult(List<LocalChange> replacements, List<String> leftOut) {
+  Rehearsal buildResult(List<LocalChange> replacements, List<String> untestedParts) {
     KafkaCluster cluster = context.cluster();
     List<LocalChange> allReplacements = new ArrayList<>(replacements);
-    allReplacements.addAll(context.replacements());
-    List<String> allLeftOut = new ArrayList<>(leftOut);
-    allLeftOut.addAll(context.leftOut());
+    allReplacements.addAll(context.localChanges());
+    List<String> allLeftOut = new ArrayList<>(untestedParts);
+    allLeftOut.addAll(context.untestedParts());
     allLeftOut.addAll(guarantees.untestedGuarantees(model));
     allLeftOut.addAll(disks.untestedGuarantees());
     if (cluster.release().has(Threshold.SHARE_GROUPS)) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class RollingRestart implements StepActions {
   private static final long OBSERVATION_MILLIS = 2_500;
-  private static final long MAX_DOWN = 15_000;
+  private static final long MAX_DOWNTIME_MILLIS = 15_000;
   private static final int GRACE_SECONDS = 30;
 
   private final RehearsalContext context;
@@ -139,7 +139,7 @@ final class RollingRestart implements StepActions {
     List<String> names = pods.stream().map(PodHandle::name).toList();
     if (lane.atOnce == 0) {
       context
-          .leftOut()
+          .untestedParts()
           .add("the update of " + name
               + ": its pods are only replaced when they are deleted by hand");
       return;
@@ -162,65 +162,67 @@ final class RollingRestart implements StepActions {
             "the rehearsal notices at once that a pod is ready"));
   }
 
-  private static long parseSecondsAsMillis(String seconds, int otherwise) {
-    return 1_000L * (seconds.matches("[0-9]{1,6}") ? Integer.parseInt(seconds) : otherwise);
+  private static long parseSecondsAsMillis(String seconds, int defaultSeconds) {
+    return 1_000L * (seconds.matches("[0-9]{1,6}") ? Integer.parseInt(seconds) : defaultSeconds);
   }
 
-  private void advance(WorkloadRollout lane) throws LocalException, InterruptedException {
-    for (PodReplacement turn : lane.turns) {
-      advance(lane, turn);
+  private void advance(WorkloadRollout rollout) throws LocalException, InterruptedException {
+    for (PodReplacement turn : rollout.turns) {
+      advance(rollout, turn);
     }
-    lane.turns.removeIf(turn -> turn.phase == Phase.DONE);
-    while (lane.turns.size() < lane.atOnce && !lane.left.isEmpty() && details.isEmpty()) {
-      PodReplacement turn = new PodReplacement(lane.left.remove(0), context.now());
-      lane.turns.add(turn);
+    rollout.turns.removeIf(turn -> turn.phase == Phase.DONE);
+    while (rollout.turns.size() < rollout.atOnce && !rollout.left.isEmpty() && details.isEmpty()) {
+      PodReplacement turn = new PodReplacement(rollout.left.remove(0), context.now());
+      rollout.turns.add(turn);
       turns.add(turn);
       context.reportAction(Step.ROLL, turn.pod.name() + " is ended");
       context.supervisor().terminate(turn.pod);
     }
   }
 
-  private void advance(WorkloadRollout lane, PodReplacement turn)
+  private void advance(WorkloadRollout rollout, PodReplacement replacement)
       throws LocalException, InterruptedException {
     long now = context.now();
-    long length = now - turn.since;
-    switch (turn.phase) {
+    long length = now - replacement.since;
+    switch (replacement.phase) {
       case ENDING -> {
-        if (turn.pod.state() == State.DOWN || length > turn.gracePeriodMillis()) {
-          if (turn.pod.state() != State.DOWN) {
+        if (replacement.pod.state() == State.DOWN || length > replacement.gracePeriodMillis()) {
+          if (replacement.pod.state() != State.DOWN) {
             context.reportAction(
-                Step.ROLL, turn.pod.name() + " is killed: its grace period is over");
-            context.supervisor().kill(List.of(turn.pod));
+                Step.ROLL, replacement.pod.name() + " is killed: its grace period is over");
+            context.supervisor().kill(List.of(replacement.pod));
           }
-          turn.outage = new Outage(context, List.of(turn.pod.name()), this::predictHolds);
-          turn.enter(Phase.AWAY, now);
+          replacement.outage =
+              new Outage(context, List.of(replacement.pod.name()), this::predictHolds);
+          replacement.enter(Phase.AWAY, now);
         }
       }
       case AWAY -> {
-        turn.outage.poll();
-        if (turn.outage.isConclusive(OBSERVATION_MILLIS) || length > MAX_DOWN) {
-          disks.emptyEphemeralDisks(turn.pod);
-          context.reportAction(Step.ROLL, turn.pod.name() + " starts again");
-          context.supervisor().start(List.of(turn.pod));
-          turn.enter(Phase.STARTING, now);
+        replacement.outage.poll();
+        if (replacement.outage.isConclusive(OBSERVATION_MILLIS) || length > MAX_DOWNTIME_MILLIS) {
+          disks.emptyEphemeralDisks(replacement.pod);
+          context.reportAction(Step.ROLL, replacement.pod.name() + " starts again");
+          context.supervisor().start(List.of(replacement.pod));
+          replacement.enter(Phase.STARTING, now);
         }
       }
       case STARTING -> {
-        if (context.supervisor().isReady(turn.pod)) {
-          turn.enter(Phase.SETTLING, now);
+        if (context.supervisor().isReady(replacement.pod)) {
+          replacement.enter(Phase.SETTLING, now);
         } else if (length > RehearsalContext.START_TIMEOUT) {
           details.add("%s is not ready %s after its start%s"
-              .formatted(turn.pod.name(), formatSeconds(length), errorSuffix(turn.pod)));
+              .formatted(
+                  replacement.pod.name(), formatSeconds(length), errorSuffix(replacement.pod)));
         }
       }
       case SETTLING -> {
         boolean isBack =
-            context.isInSync() && context.recorder().haveVotersCaughtUpSince(turn.since);
-        if (isBack || length >= lane.minReady) {
-          turn.enter(Phase.DONE, now);
+            context.isInSync() && context.recorder().haveVotersCaughtUpSince(replacement.since);
+        if (isBack || length >= rollout.minReady) {
+          replacement.enter(Phase.DONE, now);
         }
       }
-      case DONE -> throw new IllegalStateException(turn.pod.name());
+      case DONE -> throw new IllegalStateException(replacement.pod.name());
     }
   }
 
@@ -239,14 +241,16 @@ final class RollingRestart implements StepActions {
           promise,
           lanes.size() > 1 ? "an update of all workloads at once" : "an update",
           List.of(),
-          isPromised && promise == Promise.WRITES ? Optional.of(Guarantees.ROLL) : Optional.empty(),
+          isPromised && promise == Promise.WRITES
+              ? Optional.of(Guarantees.ROLLING_UPDATE)
+              : Optional.empty(),
           predictHolds(promise),
           seen.isEmpty() ? Optional.empty() : Optional.of(worst.isEmpty()),
           seen.isEmpty() ? "no broker was left to ask" : describeMeasurement(promise, worst, gap));
       context.predictions().add(claim);
       if (claim.isBroken()) {
         details.add(promise.displayName() + " stopped while "
-            + worst.orElseThrow().away().get(0) + " was replaced: " + claim.figure());
+            + worst.orElseThrow().downPods().get(0) + " was replaced: " + claim.measurement());
       }
     }
   }
@@ -257,7 +261,7 @@ final class RollingRestart implements StepActions {
     return worst
         .map(each -> "while %s was down, %s%s"
             .formatted(
-                each.away().get(0),
+                each.downPods().get(0),
                 each.describeMeasurement(promise),
                 promise == Promise.WRITES ? ", " + stall : ""))
         .orElse(promise == Promise.WRITES ? stall : "continued while each pod was down");

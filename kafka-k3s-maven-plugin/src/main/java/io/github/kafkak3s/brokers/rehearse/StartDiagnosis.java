@@ -29,7 +29,7 @@ final class StartDiagnosis {
    * Returns the problems with node IDs, voters, the quorum, brokers and pods, in that order. Empty
    * if the cluster formed.
    */
-  List<String> sentences() {
+  List<String> findProblems() {
     checkIds();
     checkVoters();
     checkQuorum();
@@ -83,7 +83,7 @@ final class StartDiagnosis {
 
   private void checkQuorum() {
     if (census.leader() < 0) {
-      sentences.add("no broker reports a quorum with a leader: " + census.refusal());
+      sentences.add("no broker reports a quorum with a leader: " + census.error());
     } else if (!census.votersThatNeverFetched().isEmpty()) {
       sentences.add("node %s leads the quorum, but these voters have never fetched from it: %s"
           .formatted(census.leader(), joinSorted(census.votersThatNeverFetched())));
@@ -107,7 +107,7 @@ final class StartDiagnosis {
 
   private void checkPod(PodHandle pod) {
     PodSupervisor supervisor = context.supervisor();
-    Optional<String> refusal = supervisor.refusal(pod);
+    Optional<String> refusal = supervisor.formatError(pod);
     boolean isReady = supervisor.isReady(pod);
     List<String> meanings = PodLog.explanations(pod.log());
     if (isReady && (sentences.isEmpty() || meanings.isEmpty())) {

@@ -28,7 +28,7 @@ public enum Step {
   DISKS;
 
   /** Returns the step name used in parameters and reports. */
-  public String word() {
+  public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 }

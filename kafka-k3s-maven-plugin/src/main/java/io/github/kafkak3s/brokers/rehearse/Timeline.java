@@ -36,10 +36,10 @@ public record Timeline(
    *
    * @param at the start time of the bucket
    * @param count the number of acknowledgements
-   * @param worst the highest latency from send to acknowledgement, in ms
+   * @param maxLatency the highest latency from send to acknowledgement, in ms
    * @param failed the number of records that the producer failed to send
    */
-  public record Latency(long at, int count, long worst, int failed) {}
+  public record Latency(long at, int count, long maxLatency, int failed) {}
 
   /** An action performed by the rehearsal, such as killing a pod. */
   public record Mark(long at, String text) {}

@@ -213,17 +213,17 @@ final class TopicSetup implements StepActions {
   }
 
   private void recordPrediction(
-      String event, Optional<Boolean> model, boolean observed, String figure) {
+      String event, Optional<Boolean> model, boolean observed, String measurement) {
     context
         .predictions()
         .add(new Prediction(
             Promise.WRITES,
             event,
             List.of(),
-            Optional.of(Guarantees.TOPICS),
+            Optional.of(Guarantees.TOPIC_SETTINGS),
             model,
             Optional.of(observed),
-            figure));
+            measurement));
   }
 
   /** A request that exercises an internal topic, which Kafka creates on first use. */
@@ -233,8 +233,8 @@ final class TopicSetup implements StepActions {
     private final long timeout;
     private final CompletableFuture<List<List<String>>> answer;
 
-    private InternalTopicCheck(String verb, String words, String option, String topic) {
-      this.description = words;
+    private InternalTopicCheck(String verb, String checkDescription, String option, String topic) {
+      this.description = checkDescription;
       this.option = option;
       this.timeout = isPossible() ? LONG_TIMEOUT : TIMEOUT;
       this.answer = context.send(timeout, verb, topic);
@@ -327,10 +327,10 @@ final class TopicSetup implements StepActions {
     return partitions.isEmpty() ? "none" : RehearsalContext.joinNames(partitions);
   }
 
-  private void awaitInternalTopicChecks(List<InternalTopicCheck> uses)
+  private void awaitInternalTopicChecks(List<InternalTopicCheck> checks)
       throws RehearsalTimeoutException, LocalException, InterruptedException {
-    context.await(LONG_TIMEOUT + 5_000, () -> uses.stream().allMatch(use -> use.answer.isDone()));
-    for (InternalTopicCheck use : uses) {
+    context.await(LONG_TIMEOUT + 5_000, () -> checks.stream().allMatch(use -> use.answer.isDone()));
+    for (InternalTopicCheck use : checks) {
       use.reportIfFailed();
     }
   }

@@ -61,7 +61,7 @@ record Verification(RehearsalContext context, LostDisks disks, boolean isDiskSte
             + formatSeconds(TIMEOUT));
       }
       for (List<String> row : context.sendAndAwaitResponse(TIMEOUT, "verify")) {
-        context.ledger().verified(row.get(0), row.get(1));
+        context.ledger().recordFullRead(row.get(0), row.get(1));
         if (!row.get(2).isEmpty()) {
           details.add(row.get(0) + " cannot be read to its end: " + row.get(2));
         }

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.brokers.report;
 
-import io.github.kafkak3s.lint.report.ForeignText;
 import io.github.kafkak3s.lint.report.Markup;
+import io.github.kafkak3s.lint.report.UntrustedText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class HtmlTemplate {
         }
         done = end + close.length();
       } else {
-        page.append(new Markup().text(ForeignText.escapeAndTruncate(value.toString(), MAX_TEXT)));
+        page.append(new Markup().text(UntrustedText.escapeAndTruncate(value.toString(), MAX_TEXT)));
       }
     }
     return page.append(template, done, template.length()).toString();

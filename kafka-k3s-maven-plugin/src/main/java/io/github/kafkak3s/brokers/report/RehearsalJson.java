@@ -9,7 +9,7 @@ import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.Timeline;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonWriter;
-import io.github.kafkak3s.lint.report.ForeignText;
+import io.github.kafkak3s.lint.report.UntrustedText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,12 +37,12 @@ public final class RehearsalJson {
         "durationMs", rehearsal.duration(),
         "pods", toJsonList(rehearsal.pods(), RehearsalJson::podToJson),
         "steps", toJsonList(rehearsal.steps(), RehearsalJson::stepToJson),
-        "claims", toJsonList(rehearsal.claims(), RehearsalJson::predictionToJson),
+        "claims", toJsonList(rehearsal.predictions(), RehearsalJson::predictionToJson),
         "traffic", trafficToJson(rehearsal.traffic()),
         "timeline", timelineToJson(rehearsal.timeline()),
-        "replacements", toJsonList(rehearsal.replacements(), RehearsalJson::localChangeToJson),
-        "leftOut", rehearsal.leftOut()));
-    return ForeignText.replaceUnpairedSurrogates(json);
+        "replacements", toJsonList(rehearsal.localChanges(), RehearsalJson::localChangeToJson),
+        "leftOut", rehearsal.untestedParts()));
+    return UntrustedText.replaceUnpairedSurrogates(json);
   }
 
   private static Map<String, Object> podToJson(PodInfo pod) {
@@ -55,7 +55,7 @@ public final class RehearsalJson {
 
   private static Map<String, Object> stepToJson(StepResult step) {
     return Json.object(
-        "step", step.step().word(),
+        "step", step.step().label(),
         "fromMs", step.from(),
         "toMs", step.to(),
         "outcome", lowerCaseName(step.outcome()),
@@ -63,17 +63,17 @@ public final class RehearsalJson {
         "details", step.details());
   }
 
-  private static Map<String, Object> predictionToJson(Prediction claim) {
+  private static Map<String, Object> predictionToJson(Prediction prediction) {
     return Json.object(
-        "promise", claim.promise().displayName(),
-        "event", claim.event(),
-        "away", claim.away(),
-        "guarantee", claim.guarantee().orElse(null),
-        "model", claim.model().orElse(null),
-        "observed", claim.observed().orElse(null),
-        "agree", claim.isCompared() ? !claim.isDisagreement() : null,
-        "broken", claim.isBroken(),
-        "figure", claim.figure());
+        "promise", prediction.promise().displayName(),
+        "event", prediction.event(),
+        "away", prediction.downPods(),
+        "guarantee", prediction.guarantee().orElse(null),
+        "model", prediction.model().orElse(null),
+        "observed", prediction.observed().orElse(null),
+        "agree", prediction.isCompared() ? !prediction.isDisagreement() : null,
+        "broken", prediction.isBroken(),
+        "figure", prediction.measurement());
   }
 
   private static Map<String, Object> trafficToJson(Traffic traffic) {
@@ -120,7 +120,7 @@ public final class RehearsalJson {
     return Json.object(
         "atMs", latency.at(),
         "acknowledged", latency.count(),
-        "worstMs", latency.worst(),
+        "worstMs", latency.maxLatency(),
         "failed", latency.failed());
   }
 
@@ -128,13 +128,13 @@ public final class RehearsalJson {
     return Json.object("atMs", mark.at(), "text", mark.text());
   }
 
-  private static Map<String, Object> localChangeToJson(LocalChange replacement) {
+  private static Map<String, Object> localChangeToJson(LocalChange change) {
     return Json.object(
-        "pods", replacement.pods(),
-        "what", replacement.what(),
-        "from", RehearsalMessages.maskIfSecret(replacement, replacement.from()),
-        "to", RehearsalMessages.maskIfSecret(replacement, replacement.to()),
-        "why", replacement.why());
+        "pods", change.pods(),
+        "what", change.subject(),
+        "from", RehearsalMessages.maskIfSecret(change, change.from()),
+        "to", RehearsalMessages.maskIfSecret(change, change.to()),
+        "why", change.reason());
   }
 
   private static String nullIfEmpty(String pod) {
@@ -146,7 +146,7 @@ public final class RehearsalJson {
   }
 
   private static <T> List<Map<String, Object>> toJsonList(
-      List<T> items, Function<T, Map<String, Object>> form) {
-    return items.stream().map(form).toList();
+      List<T> items, Function<T, Map<String, Object>> converter) {
+    return items.stream().map(converter).toList();
   }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Rehearsal messages shared by the console output, the reports and the build failure. */
 public final class RehearsalMessages {
   /** The issue tracker URL for reporting a disagreement with the model. */
-  static final String ISSUES = Tool.HOME + "/issues";
+  static final String ISSUE_TRACKER_URL = Tool.HOME + "/issues";
 
   private static final int MAX_REASONS = 3;
 
@@ -58,16 +58,17 @@ public final class RehearsalMessages {
         skipped == 0
             ? "every step passed"
             : "every step that ran passed, " + NumberFormat.formatCount(skipped) + " skipped");
-    if (rehearsal.claims().stream().anyMatch(claim -> claim.guarantee().isPresent())) {
+    if (rehearsal.predictions().stream().anyMatch(claim -> claim.guarantee().isPresent())) {
       parts.add("every guarantee held");
     }
-    if (!rehearsal.claims().isEmpty()) {
-      long silent = rehearsal.claims().stream().filter(c -> !c.isCompared()).count();
+    if (!rehearsal.predictions().isEmpty()) {
+      long silent =
+          rehearsal.predictions().stream().filter(c -> !c.isCompared()).count();
       parts.add(
           silent == 0
               ? "model and brokers agree"
               : "model and brokers agree where both are known, " + NumberFormat.formatCount(silent)
-                  + " of " + NumberFormat.countWithNoun(rehearsal.claims().size(), "claim")
+                  + " of " + NumberFormat.countWithNoun(rehearsal.predictions().size(), "claim")
                   + " could not be compared");
     }
     return String.join("; ", parts);
@@ -82,8 +83,8 @@ public final class RehearsalMessages {
     List<String> reasons = new ArrayList<>();
     rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.FAILED)
-        .forEach(step -> reasons.add("step " + step.step().word() + " failed: " + step.summary()));
-    rehearsal.claims().stream()
+        .forEach(step -> reasons.add("step " + step.step().label() + " failed: " + step.summary()));
+    rehearsal.predictions().stream()
         .filter(Prediction::isBroken)
         .map(claim ->
             "the guarantee \"" + claim.guarantee().orElse("") + "\" did not hold: " + claim.event())
@@ -105,19 +106,20 @@ public final class RehearsalMessages {
     return rehearsal.steps().stream()
         .filter(step -> step.outcome() == Outcome.UNFINISHED)
         .findFirst()
-        .map(step -> "step " + step.step().word() + " was " + step.summary()
+        .map(step -> "step " + step.step().label() + " was " + step.summary()
             + ": allow more time (kafka-k3s.rehearse.timeout) or run fewer steps"
             + " (kafka-k3s.rehearse.drill)");
   }
 
-  static String describeDisagreement(Prediction claim) {
-    return claim.promise().displayName() + ", " + claim.event() + ": the model says \""
-        + statusLabel(claim.promise(), claim.model()) + "\", the brokers say \""
-        + statusLabel(claim.promise(), claim.observed()) + "\" (" + claim.figure() + ")";
+  static String describeDisagreement(Prediction prediction) {
+    return prediction.promise().displayName() + ", " + prediction.event() + ": the model says \""
+        + statusLabel(prediction.promise(), prediction.model()) + "\", the brokers say \""
+        + statusLabel(prediction.promise(), prediction.observed()) + "\" ("
+        + prediction.measurement() + ")";
   }
 
   static List<Prediction> disagreements(Rehearsal rehearsal) {
-    return rehearsal.claims().stream().filter(Prediction::isDisagreement).toList();
+    return rehearsal.predictions().stream().filter(Prediction::isDisagreement).toList();
   }
 
   /**
@@ -178,9 +180,9 @@ public final class RehearsalMessages {
   }
 
   /** Returns the old or new value of a {@link LocalChange} for display, with any secret masked. */
-  static String maskIfSecret(LocalChange replacement, String value) {
+  static String maskIfSecret(LocalChange change, String value) {
     if (SecretMask.mask(value, "", false).equals(value)) {
-      String name = replacement.what() + "=";
+      String name = change.subject() + "=";
       String line = SecretMask.mask(name + value, "", false);
       return line.startsWith(name) ? line.substring(name.length()) : line;
     }

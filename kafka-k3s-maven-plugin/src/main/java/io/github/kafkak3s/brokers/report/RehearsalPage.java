@@ -41,7 +41,7 @@ public final class RehearsalPage {
         "disagreements",
         toTextRows(disagreements.stream().map(RehearsalMessages::describeDisagreement)));
     Map<String, ?> report =
-        Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalMessages.ISSUES);
+        Map.of("json", RehearsalJson.FILE_NAME, "issues", RehearsalMessages.ISSUE_TRACKER_URL);
     values.put("report", disagreements.isEmpty() ? List.of() : List.of(report));
     values.put(
         "traffic",
@@ -51,15 +51,15 @@ public final class RehearsalPage {
                 .orElse(""));
     values.put("end", Math.max(1, rehearsal.duration()));
     values.put("rows", new TimelineRows(rehearsal).rows());
-    values.put("stall", NumberFormat.formatDuration(TimelineRows.STALL));
+    values.put("stall", NumberFormat.formatDuration(TimelineRows.STALL_THRESHOLD_MILLIS));
     Stream<Prediction> claims =
-        rehearsal.claims().stream().sorted(Comparator.comparing(Prediction::promise));
+        rehearsal.predictions().stream().sorted(Comparator.comparing(Prediction::promise));
     values.put("claims", claims.map(RehearsalPage::predictionRow).toList());
     values.put("steps", rehearsal.steps().stream().map(RehearsalPage::stepRow).toList());
-    values.put("leftOut", toTextRows(rehearsal.leftOut().stream()));
+    values.put("leftOut", toTextRows(rehearsal.untestedParts().stream()));
     values.put(
         "differences",
-        rehearsal.replacements().stream()
+        rehearsal.localChanges().stream()
             .map(change -> localChangeRow(change, rehearsal.pods().size()))
             .toList());
     values.put(
@@ -74,23 +74,23 @@ public final class RehearsalPage {
     return texts.map(text -> Map.of("text", text)).toList();
   }
 
-  private static Map<String, Object> predictionRow(Prediction claim) {
-    String brokers = RehearsalMessages.statusLabel(claim.promise(), claim.observed());
+  private static Map<String, Object> predictionRow(Prediction prediction) {
+    String brokers = RehearsalMessages.statusLabel(prediction.promise(), prediction.observed());
     return Map.of(
-        "style", claim.isBroken() || claim.isDisagreement() ? "wrong" : "",
-        "promise", claim.promise().displayName(),
-        "event", claim.event(),
-        "guarantee", claim.guarantee().orElse(""),
-        "model", RehearsalMessages.statusLabel(claim.promise(), claim.model()),
-        "brokers", claim.isBroken() ? brokers + ": BROKEN" : brokers,
-        "figure", claim.figure());
+        "style", prediction.isBroken() || prediction.isDisagreement() ? "wrong" : "",
+        "promise", prediction.promise().displayName(),
+        "event", prediction.event(),
+        "guarantee", prediction.guarantee().orElse(""),
+        "model", RehearsalMessages.statusLabel(prediction.promise(), prediction.model()),
+        "brokers", prediction.isBroken() ? brokers + ": BROKEN" : brokers,
+        "figure", prediction.measurement());
   }
 
   private static Map<String, Object> stepRow(StepResult step) {
     boolean isTried = step.outcome() != Outcome.SKIPPED;
     return Map.of(
         "style", RehearsalMessages.isFailedOrUnfinished(step) ? "wrong" : "",
-        "step", step.step().word(),
+        "step", step.step().label(),
         "from", isTried ? formatSeconds(step.from()) : "",
         "took", isTried ? formatSeconds(step.to() - step.from()) : "",
         "outcome", RehearsalMessages.outcomeLabel(step),
@@ -100,10 +100,10 @@ public final class RehearsalPage {
 
   private static Map<String, Object> localChangeRow(LocalChange change, int pods) {
     return Map.of(
-        "what", change.what(),
+        "what", change.subject(),
         "pods", change.pods().size() == pods ? "all" : String.join(", ", change.pods()),
         "manifests", RehearsalMessages.maskIfSecret(change, change.from()),
         "here", RehearsalMessages.maskIfSecret(change, change.to()),
-        "why", change.why());
+        "why", change.reason());
   }
 }

@@ -6,8 +6,8 @@ import io.github.kafkak3s.brokers.rehearse.Rehearsal.Verdict;
 import io.github.kafkak3s.brokers.rehearse.StepResult;
 import io.github.kafkak3s.brokers.rehearse.StepResult.Outcome;
 import io.github.kafkak3s.core.diagnostics.Texts;
-import io.github.kafkak3s.lint.report.ForeignText;
 import io.github.kafkak3s.lint.report.NumberFormat;
+import io.github.kafkak3s.lint.report.UntrustedText;
 import io.github.kafkak3s.manifests.Guarantee.Promise;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class RehearsalTable {
   public static List<Line> lines(Rehearsal rehearsal, String page) {
     RehearsalTable table = new RehearsalTable(rehearsal, page);
     table.addVerdict();
-    table.addClaims();
+    table.addPredictions();
     table.addSteps();
     table.addTraffic();
     table.addUntestedPartsAndReportPath();
@@ -78,16 +78,16 @@ public final class RehearsalTable {
           true,
           "    ",
           "please report it, with rehearsal.json next to " + page + ": "
-              + RehearsalMessages.ISSUES);
+              + RehearsalMessages.ISSUE_TRACKER_URL);
     }
   }
 
-  private void addClaims() {
-    if (rehearsal.claims().isEmpty()) {
+  private void addPredictions() {
+    if (rehearsal.predictions().isEmpty()) {
       add(false, "  no guarantee was tested");
       return;
     }
-    int width = rehearsal.claims().stream()
+    int width = rehearsal.predictions().stream()
         .map(claim -> Texts.escapeInvisible(claim.event()))
         .mapToInt(String::length)
         .filter(length -> length <= MAX_EVENT_WIDTH)
@@ -95,47 +95,52 @@ public final class RehearsalTable {
         .orElse(0);
     for (Promise promise : Promise.values()) {
       List<Prediction> claims =
-          rehearsal.claims().stream().filter(c -> c.promise() == promise).toList();
+          rehearsal.predictions().stream().filter(c -> c.promise() == promise).toList();
       if (!claims.isEmpty()) {
         add(
             false,
             formatRow(
                 "  " + promise.displayName(), width, "guaranteed", "model", "brokers", "measured"));
-        claims.stream().limit(MAX_ROWS).forEach(claim -> addClaim(claim, width));
+        claims.stream().limit(MAX_ROWS).forEach(claim -> addPrediction(claim, width));
         addOmittedCount(false, "    ", claims.size() - MAX_ROWS);
       }
     }
   }
 
-  private void addClaim(Prediction claim, int width) {
-    boolean isError = claim.isBroken() || claim.isDisagreement();
-    boolean isWide = Texts.escapeInvisible(claim.event()).length() > MAX_EVENT_WIDTH;
+  private void addPrediction(Prediction prediction, int width) {
+    boolean isError = prediction.isBroken() || prediction.isDisagreement();
+    boolean isWide = Texts.escapeInvisible(prediction.event()).length() > MAX_EVENT_WIDTH;
     if (isWide) {
-      addWrapped(isError, "    ", claim.event());
+      addWrapped(isError, "    ", prediction.event());
     }
     String start = formatRow(
-        isWide ? "" : "    " + Texts.escapeInvisible(claim.event()),
+        isWide ? "" : "    " + Texts.escapeInvisible(prediction.event()),
         width,
-        claim.guarantee().isPresent() ? "yes" : "",
-        RehearsalMessages.statusLabel(claim.promise(), claim.model()),
-        RehearsalMessages.statusLabel(claim.promise(), claim.observed()),
+        prediction.guarantee().isPresent() ? "yes" : "",
+        RehearsalMessages.statusLabel(prediction.promise(), prediction.model()),
+        RehearsalMessages.statusLabel(prediction.promise(), prediction.observed()),
         "");
-    addWrapped(isError, start, claim.figure());
-    if (claim.isBroken()) {
+    addWrapped(isError, start, prediction.measurement());
+    if (prediction.isBroken()) {
       addWrapped(
           true,
           "      ",
-          "BROKEN: guarantee \"" + claim.guarantee().orElseThrow() + "\" did not hold");
+          "BROKEN: guarantee \"" + prediction.guarantee().orElseThrow() + "\" did not hold");
     }
-    if (claim.isDisagreement()) {
+    if (prediction.isDisagreement()) {
       add(true, "      DISAGREES: see above");
     }
   }
 
   private static String formatRow(
-      String first, int width, String guaranteed, String model, String brokers, String figure) {
+      String first,
+      int width,
+      String guaranteed,
+      String model,
+      String brokers,
+      String measurement) {
     return ("%-" + (width + 4) + "s  %-10s  %-5s  %-7s  %s")
-        .formatted(first, guaranteed, model, brokers, figure);
+        .formatted(first, guaranteed, model, brokers, measurement);
   }
 
   private void addSteps() {
@@ -148,7 +153,7 @@ public final class RehearsalTable {
       boolean isTried = step.outcome() != Outcome.SKIPPED;
       String start = "    %-6s%9s%9s  %-7s  "
           .formatted(
-              step.step().word(),
+              step.step().label(),
               isTried ? NumberFormat.formatSeconds(step.from()) : "",
               isTried ? NumberFormat.formatSeconds(step.to() - step.from()) : "",
               RehearsalMessages.outcomeLabel(step));
@@ -169,8 +174,8 @@ public final class RehearsalTable {
   }
 
   private void addUntestedPartsAndReportPath() {
-    addAll(false, "  not tested: ", rehearsal.leftOut());
-    int replaced = rehearsal.replacements().size();
+    addAll(false, "  not tested: ", rehearsal.untestedParts());
+    int replaced = rehearsal.localChanges().size();
     String differences = replaced == 0
         ? "everything ran as the manifests say; the timeline is in "
         : "the timeline and " + NumberFormat.countWithNoun(replaced, "difference")
@@ -178,14 +183,14 @@ public final class RehearsalTable {
     addWrapped(false, "  ", differences + page);
   }
 
-  private void addAll(boolean isError, String start, List<String> texts) {
-    texts.stream().limit(MAX_DETAILS).forEach(text -> addWrapped(isError, start, text));
-    addOmittedCount(isError, start, texts.size() - MAX_DETAILS);
+  private void addAll(boolean isError, String prefix, List<String> texts) {
+    texts.stream().limit(MAX_DETAILS).forEach(text -> addWrapped(isError, prefix, text));
+    addOmittedCount(isError, prefix, texts.size() - MAX_DETAILS);
   }
 
-  private void addOmittedCount(boolean isError, String indent, int more) {
-    if (more > 0) {
-      add(isError, indent + "… and " + NumberFormat.formatCount(more) + " more");
+  private void addOmittedCount(boolean isError, String indent, int omittedCount) {
+    if (omittedCount > 0) {
+      add(isError, indent + "… and " + NumberFormat.formatCount(omittedCount) + " more");
     }
   }
 
@@ -194,9 +199,9 @@ public final class RehearsalTable {
   }
 
   /** Adds a prefixed text, wrapping long lines with a hanging indent. */
-  private void addWrapped(boolean isError, String start, String text) {
-    int indent = Math.min(start.length(), ForeignText.MAX_WIDTH / 2);
-    ForeignText.wordWrap(start, indent, ForeignText.escapeAndTruncate(text, MAX_LENGTH))
+  private void addWrapped(boolean isError, String prefix, String text) {
+    int indent = Math.min(prefix.length(), UntrustedText.MAX_WIDTH / 2);
+    UntrustedText.wordWrap(prefix, indent, UntrustedText.escapeAndTruncate(text, MAX_LENGTH))
         .forEach(line -> add(isError, line));
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Builds the rows of the HTML timeline. Each row has a name and a list of time spans. */
 record TimelineRows(Rehearsal rehearsal) {
   /** The acknowledgement latency at which writes are shown as stalled, in ms. */
-  static final long STALL = 500;
+  static final long STALL_THRESHOLD_MILLIS = 500;
 
   List<Map<String, Object>> rows() {
     Timeline timeline = rehearsal.timeline();
@@ -27,8 +27,8 @@ record TimelineRows(Rehearsal rehearsal) {
                 RehearsalMessages.isFailedOrUnfinished(step) ? "failed" : "step",
                 step.from(),
                 step.to(),
-                step.step().word(),
-                step.step().word() + " " + RehearsalMessages.outcomeLabel(step)))));
+                step.step().label(),
+                step.step().label() + " " + RehearsalMessages.outcomeLabel(step)))));
     rows.add(row(
         "events",
         timeline.marks().stream()
@@ -45,13 +45,13 @@ record TimelineRows(Rehearsal rehearsal) {
     rows.add(row(
         "writes",
         timeline.latencies().stream()
-            .filter(each -> each.worst() >= STALL)
+            .filter(each -> each.maxLatency() >= STALL_THRESHOLD_MILLIS)
             .map(each -> span(
                 "waiting",
-                Math.max(0, each.at() - each.worst()),
+                Math.max(0, each.at() - each.maxLatency()),
                 each.at(),
                 "",
-                "no acknowledgement for " + NumberFormat.formatDuration(each.worst())))));
+                "no acknowledgement for " + NumberFormat.formatDuration(each.maxLatency())))));
     return rows;
   }
 

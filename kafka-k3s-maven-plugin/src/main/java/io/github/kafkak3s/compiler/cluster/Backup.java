@@ -69,9 +69,9 @@ public record Backup(KafkaFile file) {
   }
 
   private static Map<String, String> mergeWithDefaults(
-      Map<String, String> defaults, Map<String, Located<Quantity>> written) {
+      Map<String, String> defaults, Map<String, Located<Quantity>> overrides) {
     Map<String, String> amounts = new TreeMap<>(defaults);
-    written.forEach((name, amount) -> amounts.put(name, amount.value().toCanonicalForm()));
+    overrides.forEach((name, amount) -> amounts.put(name, amount.value().toCanonicalForm()));
     return amounts;
   }
 }

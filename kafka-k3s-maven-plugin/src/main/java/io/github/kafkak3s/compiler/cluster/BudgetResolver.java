@@ -51,12 +51,12 @@ record BudgetResolver(KafkaSpec spec, List<Pool> pools, Findings findings, List<
    * returns no budget.
    */
   private List<Budget> resolveBudgetForPods(
-      String name, Optional<Role> role, int pods, int allowed, int voters) {
+      String name, Optional<Role> role, int pods, int maxUnavailable, int voters) {
     BudgetSpec written = spec.value(KafkaSpec.BUDGET);
     if (written.kind() == BudgetSpec.Kind.NUMBER) {
       return List.of(new Budget(name, role, written.number().orElseThrow()));
-    } else if (allowed > 0) {
-      return List.of(new Budget(name, role, allowed));
+    } else if (maxUnavailable > 0) {
+      return List.of(new Budget(name, role, maxUnavailable));
     } else if (pods == 1) {
       notes.add("no PodDisruptionBudget %s: with a single pod it would block every drain"
           .formatted(name));

@@ -150,7 +150,7 @@ public record Cluster(
     return !defaults.hasProvisionJob()
         && formed.voters().containsValue(nodes().get(0).options().get(Quorum.VOTERS))
         && formed.voters().size() < nodes().size()
-        && formed.replicas()
+        && formed.defaultReplicationFactor()
             < Integer.parseInt(
                 brokers().get(0).options().get(Replication.DEFAULT_FACTOR).strip())
         && pools.stream().noneMatch(pool -> NameChecks.collidesWithProvisioner(pool.name()));

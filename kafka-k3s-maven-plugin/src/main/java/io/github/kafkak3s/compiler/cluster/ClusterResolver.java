@@ -206,14 +206,14 @@ public final class ClusterResolver {
                 .formatted(ADMISSION_POLICY_MIN_MINOR)));
   }
 
-  private void checkClusterId(Located<String> written) {
-    Optional<String> problem = ClusterIds.findProblem(written.value());
+  private void checkClusterId(Located<String> clusterId) {
+    Optional<String> problem = ClusterIds.findProblem(clusterId.value());
     if (problem.isPresent()) {
       findings.add(
           CompilerRules.CLUSTER_ID_INVALID,
-          written.place(),
+          clusterId.place(),
           "the cluster id \"%s\" %s"
-              .formatted(Texts.shortenForDisplay(written.value()), problem.get()),
+              .formatted(Texts.shortenForDisplay(clusterId.value()), problem.get()),
           "remove it to have one derived, or copy the one that mvn kafka-k3s:init -Dkafka-k3s.file=new.yaml"
               + " writes");
     }
@@ -271,9 +271,9 @@ public final class ClusterResolver {
   }
 
   /**
-   * Adds a note if the NetworkPolicy would block a user's application. If a user has no {@code
-   * namespace}, its application is assumed to run in Kafka's namespace. The check skips super
-   * users, who are usually people, and clusters with external listeners.
+   * Adds a note if the NetworkPolicy would block a user's application. If a user has no
+   * {@code namespace}, its application is assumed to run in Kafka's namespace. The check skips
+   * super users, who are usually people, and clusters with external listeners.
    */
   private void noteBlockedUser(Cluster cluster) {
     if (cluster.clientNamespaces().isEmpty()

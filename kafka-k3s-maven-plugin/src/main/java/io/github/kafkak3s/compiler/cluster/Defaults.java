@@ -10,8 +10,8 @@ import java.util.Map;
  * so that a plugin upgrade alone changes no file and restarts no pod.
  *
  * @param level the bundle's defaults version, which is upgraded when all Kafka pods restart anyway
- * @param formed the defaults version with which the cluster was first deployed; it never changes,
- *     and is used to withhold newer defaults that could delete existing records
+ * @param initialLevel the defaults version with which the cluster was first deployed; it never
+ *     changes, and is used to withhold newer defaults that could delete existing records
  * @param provisioner the version of the provisioner, which is upgraded when the provisioner's
  *     manifests change anyway
  * @param quorum the quorum of the running cluster
@@ -21,7 +21,7 @@ import java.util.Map;
  */
 public record Defaults(
     Level level,
-    Level formed,
+    Level initialLevel,
     Provisioner provisioner,
     FormedQuorum quorum,
     boolean hasFirstPolicy,
@@ -126,17 +126,19 @@ public record Defaults(
   public Defaults withNextLevel() {
     Level next = Level.ofNumber(level.number() + 1);
     Defaults moved = new Defaults(
-        next, formed, provisioner, quorum, hasFirstPolicy, releasedJarsWithout(Program.NODE));
+        next, initialLevel, provisioner, quorum, hasFirstPolicy, releasedJarsWithout(Program.NODE));
     return moved.isAtLeast(Level.PROVISIONER_DEPLOYMENT) ? moved.withCurrentProvisioner() : moved;
   }
 
-  public Defaults withQuorum(FormedQuorum other) {
-    return new Defaults(level, formed, provisioner, other, hasFirstPolicy, releasedJars);
+  public Defaults withQuorum(FormedQuorum newQuorum) {
+    return new Defaults(level, initialLevel, provisioner, newQuorum, hasFirstPolicy, releasedJars);
   }
 
   /** Returns a copy that keeps the given jars and the given version of the provisioner. */
-  public Defaults withProvisionerAndJars(Provisioner kept, Map<Program, Program.Jar> jars) {
-    return new Defaults(level, formed, kept, quorum, hasFirstPolicy, Map.copyOf(jars));
+  public Defaults withProvisionerAndJars(
+      Provisioner newProvisioner, Map<Program, Program.Jar> jars) {
+    return new Defaults(
+        level, initialLevel, newProvisioner, quorum, hasFirstPolicy, Map.copyOf(jars));
   }
 
   public Defaults withCurrentProvisioner() {
@@ -144,7 +146,7 @@ public record Defaults(
   }
 
   public Defaults withFirstPolicy(boolean isFirst) {
-    return new Defaults(level, formed, provisioner, quorum, isFirst, releasedJars);
+    return new Defaults(level, initialLevel, provisioner, quorum, isFirst, releasedJars);
   }
 
   private Map<Program, Program.Jar> releasedJarsWithout(Program program) {
@@ -154,15 +156,15 @@ public record Defaults(
   }
 
   /** Returns whether the bundle uses the given defaults version or a later one. */
-  public boolean isAtLeast(Level wanted) {
-    return level.compareTo(wanted) >= 0;
+  public boolean isAtLeast(Level minimum) {
+    return level.compareTo(minimum) >= 0;
   }
 
   /**
    * Returns whether the cluster was first deployed with the given defaults version or a later one.
    */
-  public boolean formedSince(Level wanted) {
-    return formed.compareTo(wanted) >= 0;
+  public boolean formedSince(Level minimum) {
+    return initialLevel.compareTo(minimum) >= 0;
   }
 
   public boolean hasProvisionJob() {

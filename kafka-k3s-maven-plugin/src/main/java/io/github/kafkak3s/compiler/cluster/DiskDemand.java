@@ -30,7 +30,7 @@ final class DiskDemand {
    * The sum of the retention limits that are set on the topics themselves, in MiB across all
    * replicas. Inherited limits and active segments are not included.
    */
-  private double own;
+  private double topicLimitsMib;
 
   private double all;
   private long replicas;
@@ -56,7 +56,7 @@ final class DiskDemand {
     long bytes = defaults.longValue(config, limit);
     if (bytes >= 0) {
       double needed = ((double) bytes + defaults.longValue(config, "segment.bytes")) / MEBI * count;
-      own += isOwn ? (double) bytes / MEBI * count : 0;
+      topicLimitsMib += isOwn ? (double) bytes / MEBI * count : 0;
       all += needed;
       replicas += count;
       largestTopicPlace = needed > largest ? place : largestTopicPlace;
@@ -78,7 +78,7 @@ final class DiskDemand {
   void check(KafkaSpec spec) {
     long disks = 0;
     long smallest = Long.MAX_VALUE;
-    boolean isWritten = own > 0;
+    boolean isWritten = topicLimitsMib > 0;
     for (Pool pool : pools) {
       long disk =
           Quantity.of(pool.storage().size()).mebibytes() * pool.storage().volumes();
@@ -93,7 +93,7 @@ final class DiskDemand {
       RetentionLimits fit =
           RetentionLimits.forDiskSize(smallest, (replicas + brokers - 1) / brokers);
       findings.add(
-          own >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
+          topicLimitsMib >= disks ? RETENTION_EXCEEDS_DISK : UNBOUNDED_RETENTION,
           largestTopicPlace,
           "retention.bytes and the active segments allow the topics %s MiB on each broker, but a broker has %s MiB"
               .formatted((long) (all / brokers), smallest),

@@ -107,7 +107,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
   }
 
   private void check(
-      String name, boolean isNodePort, List<Integer> ports, Map<String, String> opened) {
+      String name, boolean isNodePort, List<Integer> ports, Map<String, String> usedPorts) {
     ExposeSpec expose =
         spec.value(KafkaSpec.LISTENERS).get(name).value().value(ListenerSpec.EXPOSE);
     Optional<Located<Integer>> written = expose.find(ExposeSpec.PORT);
@@ -125,7 +125,7 @@ record ExposureResolver(KafkaSpec spec, Findings findings) {
     }
     Set<String> others = new TreeSet<>();
     for (int port : ports) {
-      String other = opened.putIfAbsent((isNodePort ? "node port " : "") + port, name);
+      String other = usedPorts.putIfAbsent((isNodePort ? "node port " : "") + port, name);
       if (other != null) {
         others.add(other);
       }

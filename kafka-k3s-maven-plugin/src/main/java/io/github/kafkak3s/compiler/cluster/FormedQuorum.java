@@ -10,7 +10,8 @@ import java.util.Set;
  *     committed
  * @param isDynamic whether controllers can join and leave the running quorum (KIP-853)
  * @param images the images of the cluster's pods
- * @param replicas the committed default replication factor; {@code Integer.MAX_VALUE} if unknown
+ * @param defaultReplicationFactor the committed default replication factor;
+ *     {@code Integer.MAX_VALUE} if unknown
  * @param isReplicated whether the provisioner adds replicas to existing topics
  * @param isGuardedByPolicy whether the {@code bootstrap} and {@code reformat} fields alone decide
  *     which controllers may format an empty disk, without an automatic check
@@ -20,7 +21,7 @@ public record FormedQuorum(
     Map<String, String> voters,
     boolean isDynamic,
     Set<String> images,
-    int replicas,
+    int defaultReplicationFactor,
     boolean isReplicated,
     boolean isGuardedByPolicy,
     CommittedPlacement placement) {

@@ -17,8 +17,8 @@ import java.util.Set;
  * @param portName the Kubernetes port name, in lower case and at most 15 characters long
  * @param isEncrypted whether the listener uses TLS
  * @param authentication how clients authenticate
- * @param exposure how external clients reach the listener; present only if the purpose is {@code
- *     EXTERNAL}
+ * @param exposure how external clients reach the listener; present only if the purpose is
+ *     {@code EXTERNAL}
  */
 public record Listener(
     String name,

@@ -42,7 +42,7 @@ final class ListenerResolver {
    * All listeners. The default listeners come first, so that a conflict is reported at the listener
    * that the user declared.
    */
-  private final List<Declared> declared = new ArrayList<>();
+  private final List<DeclaredListener> declared = new ArrayList<>();
 
   private int defaults;
 
@@ -55,7 +55,7 @@ final class ListenerResolver {
     this.plaintext = spec.find(KafkaSpec.TLS).map(tls -> tls.value().value(TlsSpec.PLAINTEXT));
   }
 
-  private record Declared(Listener listener, Place place, Place portPlace) {}
+  private record DeclaredListener(Listener listener, Place place, Place portPlace) {}
 
   List<Listener> resolve() {
     for (Map.Entry<String, Located<ListenerSpec>> entry :
@@ -71,14 +71,14 @@ final class ListenerResolver {
     rejectPortAndNameConflicts();
     boolean isTlsUsed = plaintext.filter(state -> state != Plaintext.USED).isPresent();
     return declared.stream()
-        .map(Declared::listener)
+        .map(DeclaredListener::listener)
         .sorted(Comparator.comparing(Listener::purpose)
             .thenComparing(listener -> listener.isEncrypted() != isTlsUsed)
             .thenComparing(Listener::port))
         .toList();
   }
 
-  private Declared declared(String name, Located<ListenerSpec> located) {
+  private DeclaredListener declared(String name, Located<ListenerSpec> located) {
     ListenerSpec listener = located.value();
     boolean isEncrypted = listener
         .optionalValue(ListenerSpec.TLS)
@@ -128,7 +128,7 @@ final class ListenerResolver {
                   + " the tokens",
           isEncrypted ? "remove authentication" : "add spec.tls, and remove tls: false");
     }
-    return new Declared(
+    return new DeclaredListener(
         listener(name, listener.value(ListenerSpec.PORT), purpose, isEncrypted, own, exposure),
         located.place(),
         listener.get(ListenerSpec.PORT).place());
@@ -164,10 +164,10 @@ final class ListenerResolver {
         ? listener(
             name + TLS_SUFFIX, port + TLS_OFFSET, purpose, true, Optional.empty(), Optional.empty())
         : listener(name, port, purpose, false, Optional.empty(), Optional.empty());
-    declared.add(defaults++, new Declared(listener, spec.place(), spec.place()));
+    declared.add(defaults++, new DeclaredListener(listener, spec.place(), spec.place()));
   }
 
-  private List<Declared> listenersMatching(Purpose purpose, boolean isEncrypted) {
+  private List<DeclaredListener> listenersMatching(Purpose purpose, boolean isEncrypted) {
     return declared.stream()
         .filter(each ->
             each.listener().purpose() == purpose && each.listener().isEncrypted() == isEncrypted)
@@ -177,18 +177,19 @@ final class ListenerResolver {
   /**
    * Creates a listener.
    *
-   * @param own the listener's authentication method, if it overrides the cluster's method
+   * @param authenticationOverride the listener's authentication method, if it overrides the
+   *     cluster's method
    */
   private Listener listener(
       String name,
       int port,
       Purpose purpose,
       boolean isEncrypted,
-      Optional<Authentication> own,
+      Optional<Authentication> authenticationOverride,
       Optional<Exposure> exposure) {
     Authentication authentication = Authentication.NONE;
     if (isEncrypted) {
-      authentication = own.orElse(
+      authentication = authenticationOverride.orElse(
           isForNodes(purpose) ? Authentication.MUTUAL_TLS : spec.value(KafkaSpec.AUTHENTICATION));
     }
     return new Listener(
@@ -196,12 +197,12 @@ final class ListenerResolver {
   }
 
   private void rejectMultipleNodeListeners(Purpose purpose, boolean isEncrypted) {
-    List<Declared> same = listenersMatching(purpose, isEncrypted);
+    List<DeclaredListener> same = listenersMatching(purpose, isEncrypted);
     if (!isForNodes(purpose) || same.isEmpty()) {
       return;
     }
     String word = purpose.name().toLowerCase(Locale.ROOT);
-    for (Declared each : same.subList(1, same.size())) {
+    for (DeclaredListener each : same.subList(1, same.size())) {
       findings.add(
           WRONG_TYPE,
           each.place(),
@@ -214,7 +215,7 @@ final class ListenerResolver {
   private void rejectPortAndNameConflicts() {
     Map<Integer, String> ports = new HashMap<>();
     Map<String, String> portNames = new HashMap<>();
-    for (Declared each : declared) {
+    for (DeclaredListener each : declared) {
       Listener listener = each.listener();
       String samePort = ports.putIfAbsent(listener.port(), listener.name());
       if (samePort != null) {

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
  * Reports names in kafka.yaml that would result in Kubernetes object names that are too long or
  * already in use. Names are never truncated.
  *
- * @param isDynamic whether the cluster has been scaled up and therefore has a provisioner
+ * @param isScaledUp whether the cluster has been scaled up and therefore has a provisioner
  */
-record NameChecks(boolean isDynamic, Findings findings) {
+record NameChecks(boolean isScaledUp, Findings findings) {
   private static final Set<String> RESERVED_POOLS =
       Set.of("topics", "bootstrap", "config", "namespace");
 
@@ -28,20 +28,20 @@ record NameChecks(boolean isDynamic, Findings findings) {
    * Pool names that are reserved for the provisioner's objects. A cluster has a provisioner if it
    * declares topics or users, or has been scaled up.
    */
-  private static final Pattern RESERVED_WITH_TOPICS =
+  private static final Pattern RESERVED_FOR_PROVISIONER =
       Pattern.compile("provision(-program|-[0-9]+)?");
 
   // Patterns of the label and annotation keys that users cannot set.
   private static final String PLUGIN_KEYS = "kafka-k3s/.*";
-  private static final String OWN_LABEL =
+  private static final String GENERATED_LABELS =
       PLUGIN_KEYS + "|app\\.kubernetes\\.io/(name|instance|managed-by)";
   private static final String SET_BY_KUBERNETES =
       "controller-revision-hash|statefulset\\.kubernetes\\.io/.*|apps\\.kubernetes\\.io/pod-index";
   private static final String PROTECTION =
       "argocd\\.argoproj\\.io/sync-options|kustomize\\.toolkit\\.fluxcd\\.io/(prune|substitute)";
 
-  private static final int LABEL = 63;
-  private static final int DNS_NAME = 253;
+  private static final int MAX_LABEL_LENGTH = 63;
+  private static final int MAX_DNS_NAME_LENGTH = 253;
 
   /**
    * The length of the suffix in a pod's {@code controller-revision-hash} label. The label consists
@@ -60,22 +60,23 @@ record NameChecks(boolean isDynamic, Findings findings) {
               .formatted(name.value()),
           "start it with a letter");
     }
-    checkLength(name.value() + "-bootstrap", "the Service", LABEL, name.place());
+    checkLength(name.value() + "-bootstrap", "the Service", MAX_LABEL_LENGTH, name.place());
     if (isProvisioned(file.spec())) {
       // The Job name must fit the length limit for labels, because it becomes a label value on the
       // Job's pod.
-      checkLength(name.value() + "-provision-0123456789", "the Job", LABEL, name.place());
+      checkLength(
+          name.value() + "-provision-0123456789", "the Job", MAX_LABEL_LENGTH, name.place());
     }
     file.spec()
         .value(KafkaSpec.USERS)
         .forEach((user, written) -> checkLength(
-            User.secretName(name.value(), user), "a Secret", DNS_NAME, written.place()));
+            User.secretName(name.value(), user), "a Secret", MAX_DNS_NAME_LENGTH, written.place()));
     for (Map.Entry<String, Located<PoolSpec>> pool :
         file.spec().value(KafkaSpec.NODE_POOLS).entrySet()) {
       checkPool(file, pool.getKey(), pool.getValue());
     }
     rejectReservedKeys(
-        file.metadata().value(Metadata.LABELS), OWN_LABEL, "the compiler's own label");
+        file.metadata().value(Metadata.LABELS), GENERATED_LABELS, "the compiler's own label");
     rejectReservedKeys(
         file.metadata().value(Metadata.ANNOTATIONS),
         PLUGIN_KEYS + "|" + PROTECTION,
@@ -84,7 +85,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
 
   /** Returns whether a pool name would collide with one of the provisioner's objects. */
   static boolean collidesWithProvisioner(String pool) {
-    return RESERVED_WITH_TOPICS.matcher(pool).matches();
+    return RESERVED_FOR_PROVISIONER.matcher(pool).matches();
   }
 
   private static boolean isProvisioned(KafkaSpec spec) {
@@ -96,7 +97,7 @@ record NameChecks(boolean isDynamic, Findings findings) {
   private void checkPool(KafkaFile file, String poolName, Located<PoolSpec> pool) {
     if (RESERVED_POOLS.contains(poolName)
         || collidesWithProvisioner(poolName)
-            && (isDynamic
+            && (isScaledUp
                 || isProvisioned(file.spec())
                 || !file.spec().value(KafkaSpec.DRAIN).isEmpty())) {
       findings.add(
@@ -108,42 +109,47 @@ record NameChecks(boolean isDynamic, Findings findings) {
           "choose another name");
     }
     String object = Pool.objectName(file.name(), poolName);
-    checkLength(object, "the StatefulSet", LABEL - REVISION_HASH_LENGTH, pool.place());
+    checkLength(object, "the StatefulSet", MAX_LABEL_LENGTH - REVISION_HASH_LENGTH, pool.place());
     String lastPod = object + "-" + (pool.value().value(PoolSpec.REPLICAS) - 1);
-    checkLength(PoolResolver.hostNameOf(file, lastPod), "the host", DNS_NAME, pool.place());
+    checkLength(
+        PoolResolver.hostNameOf(file, lastPod), "the host", MAX_DNS_NAME_LENGTH, pool.place());
     file.spec().value(KafkaSpec.LISTENERS).forEach((listener, written) -> {
       if (written.value().find(ListenerSpec.EXPOSE).isPresent()) {
-        checkLength(lastPod + "-" + Listener.portName(listener), "a Service", LABEL, pool.place());
+        checkLength(
+            lastPod + "-" + Listener.portName(listener),
+            "a Service",
+            MAX_LABEL_LENGTH,
+            pool.place());
       }
     });
     rejectReservedKeys(
         pool.value().value(PoolSpec.POD_LABELS),
-        OWN_LABEL + "|" + SET_BY_KUBERNETES,
+        GENERATED_LABELS + "|" + SET_BY_KUBERNETES,
         "a label that the compiler or Kubernetes sets");
     rejectReservedKeys(
         pool.value().value(PoolSpec.POD_ANNOTATIONS), PLUGIN_KEYS, "the compiler's own annotation");
   }
 
-  private void checkLength(String derived, String what, int maxLength, Place place) {
-    if (derived.length() > maxLength) {
+  private void checkLength(String objectName, String description, int maxLength, Place place) {
+    if (objectName.length() > maxLength) {
       findings.add(
           INVALID_NAME,
           place,
           "%s would be named \"%s\", %s characters; %s are allowed"
-              .formatted(what, derived, derived.length(), maxLength),
+              .formatted(description, objectName, objectName.length(), maxLength),
           "choose a shorter name; names are never truncated");
     }
   }
 
   /** Reports the labels or annotations whose key matches a pattern. */
   private void rejectReservedKeys(
-      Map<String, Located<String>> entries, String keys, String because) {
+      Map<String, Located<String>> entries, String keys, String reason) {
     for (Map.Entry<String, Located<String>> entry : entries.entrySet()) {
       if (entry.getKey().matches(keys)) {
         findings.add(
             INVALID_NAME,
             entry.getValue().place(),
-            "\"%s\" is %s".formatted(entry.getKey(), because),
+            "\"%s\" is %s".formatted(entry.getKey(), reason),
             "remove it");
       }
     }

@@ -16,8 +16,9 @@ import java.util.TreeMap;
  *
  * <p>Replication properties are written for controllers as well as brokers, for two reasons.
  * Explicitly created topics get their defaults from the controller. In addition, a cluster
- * formatted by Kafka 4.1 or later persists the active controller's initial {@code
- * min.insync.replicas} (Eligible Leader Replicas, KIP-966; see apache/kafka pull request 20237).
+ * formatted by Kafka 4.1 or later persists the active controller's initial
+ * {@code min.insync.replicas} (Eligible Leader Replicas, KIP-966; see apache/kafka pull request
+ * 20237).
  */
 record NodeOptions(
     String cluster,

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * @param issuer the expected {@code iss} claim
  * @param audience the expected {@code aud} claim
  * @param usernameClaim the claim that holds the user name
- * @param keys the provider's JWKS URL
- * @param tokens the provider's token endpoint URL, if known
+ * @param jwksUrl the provider's JWKS URL
+ * @param tokenEndpoint the provider's token endpoint URL, if known
  * @param scope the scope that clients request
  * @param authority the CA of the provider's certificate, as single-line PEM
  */
@@ -24,15 +24,16 @@ public record OAuth(
     String issuer,
     String audience,
     String usernameClaim,
-    String keys,
-    Optional<String> tokens,
+    String jwksUrl,
+    Optional<String> tokenEndpoint,
     Optional<String> scope,
     Optional<String> authority) {
-  private static final String CLASSES = "org.apache.kafka.common.security.oauthbearer.";
+  private static final String OAUTH_PACKAGE = "org.apache.kafka.common.security.oauthbearer.";
   private static final String MECHANISM = "OAUTHBEARER";
 
   /** Kafka 4.0 and later only connect to OAuth URLs listed in this system property. */
-  private static final String ALLOWED = "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=";
+  private static final String ALLOWED_URLS_OPTION =
+      "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=";
 
   /** Providers whose endpoints can be derived from the issuer URL. */
   private enum Provider {
@@ -99,10 +100,10 @@ public record OAuth(
   }
 
   /** Returns the issuer for a JWKS URL if the URL belongs to a known provider. */
-  public static Optional<String> issuerOf(String keys) {
+  public static Optional<String> issuerOf(String jwksUrl) {
     for (Provider provider : Provider.values()) {
-      if (keys.endsWith(provider.keys)) {
-        String issuer = keys.substring(0, keys.length() - provider.keys.length())
+      if (jwksUrl.endsWith(provider.keys)) {
+        String issuer = jwksUrl.substring(0, jwksUrl.length() - provider.keys.length())
             + (provider == Provider.ENTRA ? "/v2.0" : "");
         if (provider.issuer.matcher(issuer).matches()) {
           return Optional.of(issuer);
@@ -122,7 +123,7 @@ public record OAuth(
    * without this option.
    */
   String jvmOption() {
-    return ALLOWED + keys;
+    return ALLOWED_URLS_OPTION + jwksUrl;
   }
 
   /** Returns the token validation properties for a node with an OAuth listener. */
@@ -130,7 +131,7 @@ public record OAuth(
     Map<String, String> options = new LinkedHashMap<>();
     options.put("sasl.oauthbearer.expected.issuer", issuer);
     options.put("sasl.oauthbearer.expected.audience", audience);
-    options.put("sasl.oauthbearer.jwks.endpoint.url", keys);
+    options.put("sasl.oauthbearer.jwks.endpoint.url", jwksUrl);
     options.put("sasl.oauthbearer.sub.claim.name", usernameClaim);
     return options;
   }
@@ -154,7 +155,7 @@ public record OAuth(
         buildJaasConfig(authority.isEmpty() ? "" : " unsecuredLoginStringClaim_sub=\"unused\""));
     options.put(
         own + "sasl.server.callback.handler.class",
-        CLASSES + "OAuthBearerValidatorCallbackHandler");
+        OAUTH_PACKAGE + "OAuthBearerValidatorCallbackHandler");
     // Require reauthentication, because otherwise a connection would stay open after its token has
     // expired.
     options.put(own + "connections.max.reauth.ms", "3600000");
@@ -171,8 +172,9 @@ public record OAuth(
     Map<String, String> options = new LinkedHashMap<>();
     options.put("security.protocol", "SASL_SSL");
     options.put("sasl.mechanism", MECHANISM);
-    options.put("sasl.login.callback.handler.class", CLASSES + "OAuthBearerLoginCallbackHandler");
-    tokens.ifPresent(url -> options.put("sasl.oauthbearer.token.endpoint.url", url));
+    options.put(
+        "sasl.login.callback.handler.class", OAUTH_PACKAGE + "OAuthBearerLoginCallbackHandler");
+    tokenEndpoint.ifPresent(url -> options.put("sasl.oauthbearer.token.endpoint.url", url));
     options.put("config.providers", "env");
     options.put(
         "config.providers.env.class",
@@ -184,8 +186,8 @@ public record OAuth(
     return options;
   }
 
-  private String buildJaasConfig(String more) {
-    return CLASSES + "OAuthBearerLoginModule required" + more
+  private String buildJaasConfig(String extraOptions) {
+    return OAUTH_PACKAGE + "OAuthBearerLoginModule required" + extraOptions
         + authority
             .map(" ssl.truststore.type=\"PEM\" ssl.truststore.certificates=\"%s\""::formatted)
             .orElse("")

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Kafka silently ignores many mistakes.
  */
 record OptionChecks(OptionCatalogue catalogue, Findings findings) {
-  private static final Pattern OTHER_MECHANISM =
+  private static final Pattern UNSUPPORTED_MECHANISM =
       Pattern.compile("\\bsasl\\.(?:kerberos\\.|(?:enabled\\.mechanisms|mechanism\\.[a-z.]+)="
           + "(?:.*,)?\\s*(PLAIN|GSSAPI|SCRAM-SHA-256)\\s*(?:,|$))");
 
@@ -54,7 +54,7 @@ record OptionChecks(OptionCatalogue catalogue, Findings findings) {
    * mechanisms get their own message, because no kafka.yaml field can enable them.
    */
   private void reportComputedProperty(String name, Option option, String field) {
-    Matcher other = OTHER_MECHANISM.matcher(name + "=" + option.text());
+    Matcher other = UNSUPPORTED_MECHANISM.matcher(name + "=" + option.text());
     if (other.find()) {
       findings.add(
           InputRules.OWNED_OPTION,

@@ -35,7 +35,7 @@ record PoolResolver(
     Findings findings) {
 
   /** A pool with its roles and ids, before the quorum is resolved. */
-  private record Numbered(String name, PoolSpec spec, Set<Role> roles, int firstNodeId) {
+  private record NumberedPool(String name, PoolSpec spec, Set<Role> roles, int firstNodeId) {
     int lastNodeId() {
       return firstNodeId + spec.value(PoolSpec.REPLICAS) - 1;
     }
@@ -57,7 +57,7 @@ record PoolResolver(
    */
   List<Pool> resolve(String image) {
     int before = findings.errorCount();
-    List<Numbered> numbered = assignNodeIds();
+    List<NumberedPool> numbered = assignNodeIds();
     rejectOverlaps(numbered);
     rejectMissingRole(Role.CONTROLLER, "no quorum can form, so no broker starts");
     rejectMissingRole(Role.BROKER, "the cluster cannot store records");
@@ -66,19 +66,19 @@ record PoolResolver(
     }
     Quorum quorum = resolveQuorum(numbered, image);
     int brokers = 0;
-    for (Numbered pool : numbered) {
+    for (NumberedPool pool : numbered) {
       brokers += pool.roles().contains(Role.BROKER) ? pool.spec().value(PoolSpec.REPLICAS) : 0;
     }
     List<Pool> pools = new ArrayList<>();
-    for (Numbered pool : numbered) {
+    for (NumberedPool pool : numbered) {
       pools.add(resolvePool(pool, quorum, brokers));
     }
     return List.copyOf(pools);
   }
 
-  private List<Numbered> assignNodeIds() {
+  private List<NumberedPool> assignNodeIds() {
     Map<String, Located<PoolSpec>> pools = file.spec().value(KafkaSpec.NODE_POOLS);
-    List<Numbered> numbered = new ArrayList<>();
+    List<NumberedPool> numbered = new ArrayList<>();
     for (Map.Entry<String, Located<PoolSpec>> entry : pools.entrySet()) {
       String name = entry.getKey();
       PoolSpec pool = entry.getValue().value();
@@ -91,7 +91,7 @@ record PoolResolver(
                 .formatted(name),
             "firstNodeId: 0 for the first pool, 100 for the next, and so on");
       }
-      numbered.add(new Numbered(
+      numbered.add(new NumberedPool(
           name, pool, roles(pool), pool.optionalValue(PoolSpec.FIRST_NODE_ID).orElse(0)));
     }
     return numbered;
@@ -118,11 +118,11 @@ record PoolResolver(
     return Collections.unmodifiableSet(roles);
   }
 
-  private void rejectOverlaps(List<Numbered> pools) {
+  private void rejectOverlaps(List<NumberedPool> pools) {
     for (int i = 0; i < pools.size(); i++) {
       for (int j = 0; j < i; j++) {
-        Numbered pool = pools.get(i);
-        Numbered other = pools.get(j);
+        NumberedPool pool = pools.get(i);
+        NumberedPool other = pools.get(j);
         boolean written = pool.spec().find(PoolSpec.FIRST_NODE_ID).isPresent()
             && other.spec().find(PoolSpec.FIRST_NODE_ID).isPresent();
         if (written
@@ -156,11 +156,11 @@ record PoolResolver(
         "add %s to the roles of a pool".formatted(role.configValue()));
   }
 
-  private Quorum resolveQuorum(List<Numbered> pools, String image) {
+  private Quorum resolveQuorum(List<NumberedPool> pools, String image) {
     int port =
         Listener.withPurpose(listeners, Listener.Purpose.CONTROLLERS).get(0).port();
     Map<Integer, Voter> voters = new TreeMap<>();
-    for (Numbered pool : pools) {
+    for (NumberedPool pool : pools) {
       if (pool.roles().contains(Role.CONTROLLER)) {
         for (int i = 0; i < pool.spec().value(PoolSpec.REPLICAS); i++) {
           int id = pool.firstNodeId() + i;
@@ -176,11 +176,11 @@ record PoolResolver(
     return mayGrow ? kept.dynamicIfScalingUp(image) : kept;
   }
 
-  private String podName(Numbered pool, int ordinal) {
+  private String podName(NumberedPool pool, int ordinal) {
     return Pool.objectName(file.name(), pool.name()) + "-" + ordinal;
   }
 
-  private Pool resolvePool(Numbered numbered, Quorum quorum, int brokers) {
+  private Pool resolvePool(NumberedPool numbered, Quorum quorum, int brokers) {
     PoolSpec pool = numbered.spec();
     Storage storage = new Storage(
         pool.value(PoolSpec.STORAGE).value(StorageSpec.SIZE).toCanonicalForm(),
@@ -230,7 +230,7 @@ record PoolResolver(
         jvmOptions(numbered));
   }
 
-  private List<String> jvmOptions(Numbered pool) {
+  private List<String> jvmOptions(NumberedPool pool) {
     List<String> options = new ArrayList<>();
     if (pool.roles().contains(Role.BROKER)
         && security.isPresent()

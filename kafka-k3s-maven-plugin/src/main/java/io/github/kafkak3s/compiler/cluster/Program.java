@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The programs that bundles contain as jars. The build compiles each jar from one package in {@code
- * src/runtime}.
+ * The programs that bundles contain as jars. The build compiles each jar from one package in
+ * {@code src/runtime}.
  */
 public enum Program {
   NODE(

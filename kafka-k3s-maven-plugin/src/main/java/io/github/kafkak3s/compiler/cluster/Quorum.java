@@ -23,13 +23,16 @@ import java.util.stream.Collectors;
  * @param isDynamic whether controllers can join at runtime
  */
 record Quorum(
-    List<Voter> controllers, FormedQuorum formed, boolean isDynamic, KafkaRelease release) {
+    List<Voter> controllers,
+    FormedQuorum committedQuorum,
+    boolean isDynamic,
+    KafkaRelease release) {
   static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
   static final String VOTERS = "controller.quorum.voters";
 
   /** Returns a quorum that is static or dynamic to match the running cluster. */
-  static Quorum of(List<Voter> controllers, FormedQuorum formed, KafkaRelease release) {
-    return new Quorum(controllers, formed, formed.isDynamic(), release);
+  static Quorum of(List<Voter> controllers, FormedQuorum committedQuorum, KafkaRelease release) {
+    return new Quorum(controllers, committedQuorum, committedQuorum.isDynamic(), release);
   }
 
   /**
@@ -38,7 +41,7 @@ record Quorum(
    */
   Quorum dynamicIfScalingUp(String image) {
     Set<String> present = new HashSet<>();
-    formed.voters().values().forEach(list -> present.addAll(CommaList.split(list)));
+    committedQuorum.voters().values().forEach(list -> present.addAll(CommaList.split(list)));
     Set<String> wanted = voterStrings();
     boolean grows = !present.isEmpty()
         && present.size() < wanted.size()
@@ -46,9 +49,9 @@ record Quorum(
         // Require an odd number of voters, because an even number is unsafe: two voters, for
         // example, tolerate no failure.
         && wanted.size() % 2 == 1
-        && formed.images().contains(image)
+        && committedQuorum.images().contains(image)
         && release.has(Threshold.QUORUM_UPGRADE);
-    return new Quorum(controllers, formed, isDynamic || grows, release);
+    return new Quorum(controllers, committedQuorum, isDynamic || grows, release);
   }
 
   private Set<String> voterStrings() {
@@ -63,7 +66,7 @@ record Quorum(
           VOTERS, controllers.stream().map(Voter::toString).collect(Collectors.joining(",")));
       return options;
     }
-    String present = formed.voters().getOrDefault(pod, "");
+    String present = committedQuorum.voters().getOrDefault(pod, "");
     boolean hasLeft = !voterStrings().containsAll(CommaList.split(present));
     if (!present.isEmpty() && !hasLeft) {
       options.put(VOTERS, present);

@@ -143,14 +143,14 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
     if (limit != null && request.value().compareTo(limit.value()) > 0) {
       findings.add(
           WRONG_TYPE,
-          request.written() ? request.place() : limit.place(),
+          request.isExplicit() ? request.place() : limit.place(),
           "the %s request %s%s is above the limit %s%s; the API server rejects that"
               .formatted(
                   name,
                   request.value().toCanonicalForm(),
-                  request.written() ? "" : " (the default)",
+                  request.isExplicit() ? "" : " (the default)",
                   limit.value().toCanonicalForm(),
-                  limit.written() ? "" : " (the default)"),
+                  limit.isExplicit() ? "" : " (the default)"),
           "set both resources.requests.%s and resources.limits.%s".formatted(name, name));
     }
   }

@@ -39,7 +39,7 @@ public final class Retention {
   static Map<String, String> defaultRetentionProperties(
       BrokerConfig config, Storage storage, int partitions) {
     Map<String, String> options = new LinkedHashMap<>();
-    if (config.written().containsKey(BYTES)
+    if (config.explicitValues().containsKey(BYTES)
         || config.isLongerThanDefault(config.retentionMillis())
         || config.stringValue("log.cleanup.policy").equals("compact")) {
       return options;
@@ -48,7 +48,7 @@ public final class Retention {
     long share =
         Quantity.of(storage.size()).mebibytes() * 8 / 10 / Math.max(MIN_PARTITIONS, onVolume);
     // Reduce the segment size on a small volume, because Kafka never deletes the active segment.
-    boolean isWritten = config.written().containsKey(SEGMENT);
+    boolean isWritten = config.explicitValues().containsKey(SEGMENT);
     long written = isWritten ? config.longValue(SEGMENT) / MEBI : 0;
     long ofKafka = Long.parseLong(config.catalogue().defaultOf(SEGMENT)) / MEBI;
     long least = Math.max(MIN_SEGMENT, config.longValue("message.max.bytes") / MEBI + 1);

@@ -18,7 +18,7 @@ public final class SecurityOptions {
 
   private static final String PROVIDERS = "config.providers";
   private static final String PROVIDER = "tls";
-  private static final String PATHS = PROVIDERS + "." + PROVIDER + ".param.allowed.paths";
+  private static final String ALLOWED_PATHS = PROVIDERS + "." + PROVIDER + ".param.allowed.paths";
 
   /** The class name of KRaft's built-in authorizer (KIP-801). */
   private static final String AUTHORIZER =
@@ -35,7 +35,7 @@ public final class SecurityOptions {
     options.put(PROVIDERS, PROVIDER);
     options.put(
         provider + ".class", "org.apache.kafka.common.config.provider.DirectoryConfigProvider");
-    options.put(PATHS, TLS_PATH);
+    options.put(ALLOWED_PATHS, TLS_PATH);
     options.put("ssl.keystore.type", "PEM");
     putKey("", TLS_PATH, options);
     options.put("ssl.truststore.type", "PEM");
@@ -49,14 +49,15 @@ public final class SecurityOptions {
    * by pods with older defaults, and neither can load the SSL engine factory that does the
    * reloading.
    *
-   * @param own the listeners that have their own certificate
+   * @param listenersWithOwnCertificate the listeners that have their own certificate
    */
-  public static Map<String, String> certificateReloadProperties(List<Listener> own) {
+  public static Map<String, String> certificateReloadProperties(
+      List<Listener> listenersWithOwnCertificate) {
     Map<String, String> options = new LinkedHashMap<>();
     options.put(CertificateReload.OPTION, CertificateReload.CLASS);
     options.put("ssl.keystore.location", TLS_PATH);
     options.put("ssl.truststore.location", TLS_PATH + "/ca.crt");
-    for (Listener listener : own) {
+    for (Listener listener : listenersWithOwnCertificate) {
       options.put(
           ListenerOption.prefix(listener.name()) + "ssl.keystore.location", tlsPath(listener));
     }
@@ -82,12 +83,12 @@ public final class SecurityOptions {
    *
    * @param cluster the cluster name, which is the common name of the nodes' certificate
    * @param listeners all listeners of the cluster
-   * @param open the listeners that this node opens
+   * @param nodeListeners the listeners that this node opens
    */
   static Map<String, String> of(
-      Security security, String cluster, List<Listener> listeners, List<Listener> open) {
+      Security security, String cluster, List<Listener> listeners, List<Listener> nodeListeners) {
     Map<String, String> options = certificateProperties();
-    for (Listener listener : open) {
+    for (Listener listener : nodeListeners) {
       String prefix = ListenerOption.prefix(listener.name());
       if (listener.requiresCertificate()) {
         options.put(prefix + "ssl.client.auth", "required");
@@ -95,10 +96,10 @@ public final class SecurityOptions {
         options.put(prefix + "sasl.enabled.mechanisms", "SCRAM-SHA-512");
         options.put(
             prefix + "scram-sha-512.sasl.jaas.config",
-            JaasText.Module.of("SCRAM-SHA-512", Map.of()).option());
+            JaasText.Module.of("SCRAM-SHA-512", Map.of()).toPropertyValue());
       }
       if (listener.exposure().flatMap(Exposure::certificate).isPresent()) {
-        options.merge(PATHS, tlsPath(listener), (all, own) -> all + "," + own);
+        options.merge(ALLOWED_PATHS, tlsPath(listener), (all, own) -> all + "," + own);
         putKey(prefix, tlsPath(listener), options);
       }
       if (security.acceptsTokens(listener)) {

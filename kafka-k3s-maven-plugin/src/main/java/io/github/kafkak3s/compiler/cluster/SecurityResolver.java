@@ -83,7 +83,7 @@ final class SecurityResolver {
       findings.add(
           MISSING_FIELD,
           authentication.place(),
-          "authentication: %s needs tls".formatted(authentication.value().word()),
+          "authentication: %s needs tls".formatted(authentication.value().yamlValue()),
           "add tls: {secret: %s%s}, and create that Secret with mvn kafka-k3s:secrets"
               .formatted(cluster, SUFFIX));
     }
@@ -401,9 +401,9 @@ final class SecurityResolver {
     }
   }
 
-  private boolean isDeclared(String start, boolean isPrefix) {
-    String next = topics.ceiling(start);
-    return next != null && (isPrefix ? next.startsWith(start) : next.equals(start));
+  private boolean isDeclared(String nameOrPrefix, boolean isPrefix) {
+    String next = topics.ceiling(nameOrPrefix);
+    return next != null && (isPrefix ? next.startsWith(nameOrPrefix) : next.equals(nameOrPrefix));
   }
 
   /**

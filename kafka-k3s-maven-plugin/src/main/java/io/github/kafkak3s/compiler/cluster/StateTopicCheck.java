@@ -49,9 +49,9 @@ record StateTopicCheck(
   }
 
   /**
-   * Returns whether a topic is named like an internal topic of Kafka Connect. A matching {@code
-   * configs} topic must also be declared, which rules out application topics such as {@code
-   * door-connect-status}.
+   * Returns whether a topic is named like an internal topic of Kafka Connect. A matching
+   * {@code configs} topic must also be declared, which rules out application topics such as
+   * {@code door-connect-status}.
    */
   private boolean isNamedLikeConnect(String name) {
     String start = name.replaceFirst(CONNECT_SUFFIX, "");

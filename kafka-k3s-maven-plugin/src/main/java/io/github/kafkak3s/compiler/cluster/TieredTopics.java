@@ -15,11 +15,11 @@ import java.util.Map;
  * controller's config for defaults.
  */
 record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings) {
-  private static final String SYSTEM = "remote.log.storage.system.enable";
+  private static final String SYSTEM_ENABLE = "remote.log.storage.system.enable";
   private static final String ENABLE = "remote.storage.enable";
   private static final String LOCAL_MILLIS = "local.retention.ms";
   private static final String LOCAL_BYTES = "local.retention.bytes";
-  private static final String REJECTED = ": Kafka would reject the topic";
+  private static final String REJECTION_SUFFIX = ": Kafka would reject the topic";
 
   /** Returns the property that limits a partition's size on local disk. */
   static String diskLimitProperty(Map<String, String> config) {
@@ -34,33 +34,33 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
   /**
    * Reports settings that Kafka rejects or ignores.
    *
-   * @param written the topic's properties with their source locations
+   * @param declaredOptions the topic's properties with their source locations
    * @param config the topic's valid properties
    */
-  void check(String name, Map<String, Option> written, Map<String, String> config) {
+  void check(String name, Map<String, Option> declaredOptions, Map<String, String> config) {
     if (!isTiered(config)) {
       for (String option : List.of(LOCAL_MILLIS, LOCAL_BYTES)) {
         if (config.containsKey(option)) {
           findings.add(
               RETENTION_WITHOUT_EFFECT,
-              written.get(option).keyPlace(),
+              declaredOptions.get(option).keyPlace(),
               "\"%s\" has no tiered storage, so its %s has no effect".formatted(name, option),
               "add %s: true, or write %s".formatted(ENABLE, option.replace("local.", "")));
         }
       }
       return;
     }
-    Option enable = written.get(ENABLE);
+    Option enable = declaredOptions.get(ENABLE);
     for (Pool pool : pools) {
       BrokerConfig node = new BrokerConfig(pool.nodes().get(0).options(), controller.catalogue());
-      if (!node.stringValue(SYSTEM).equalsIgnoreCase("true")) {
+      if (!node.stringValue(SYSTEM_ENABLE).equalsIgnoreCase("true")) {
         findings.add(
             UNKNOWN_OPTION,
             enable.keyPlace(),
             "\"%s\" has %s=true, but %s is not true in the node pool %s"
-                    .formatted(name, ENABLE, SYSTEM, pool.name())
-                + REJECTED,
-            "set %s: true in spec.config, for brokers and controllers".formatted(SYSTEM));
+                    .formatted(name, ENABLE, SYSTEM_ENABLE, pool.name())
+                + REJECTION_SUFFIX,
+            "set %s: true in spec.config, for brokers and controllers".formatted(SYSTEM_ENABLE));
         return;
       }
     }
@@ -69,8 +69,9 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
     if (policy.contains("compact")) {
       findings.add(
           UNKNOWN_OPTION,
-          written.getOrDefault("cleanup.policy", enable).keyPlace(),
-          "\"%s\" has %s=true and cleanup.policy=%s".formatted(name, ENABLE, policy) + REJECTED,
+          declaredOptions.getOrDefault("cleanup.policy", enable).keyPlace(),
+          "\"%s\" has %s=true and cleanup.policy=%s".formatted(name, ENABLE, policy)
+              + REJECTION_SUFFIX,
           "write cleanup.policy: delete, or remove %s: compacted topics stay on the disks"
               .formatted(ENABLE));
     }
@@ -79,10 +80,10 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
     long localMillis = controller.longValue(config, LOCAL_MILLIS);
     long localBytes = controller.longValue(config, LOCAL_BYTES);
     boolean isReadOnly = "true".equals(config.get("remote.log.copy.disable"));
-    checkLocalRetention(name, written, LOCAL_MILLIS, localMillis, millis, isReadOnly);
-    checkLocalRetention(name, written, LOCAL_BYTES, localBytes, bytes, isReadOnly);
-    boolean isAllLocal = (localMillis == LocalRetention.SAME || localMillis == millis)
-        && (localBytes == LocalRetention.SAME || localBytes == bytes);
+    checkLocalRetention(name, declaredOptions, LOCAL_MILLIS, localMillis, millis, isReadOnly);
+    checkLocalRetention(name, declaredOptions, LOCAL_BYTES, localBytes, bytes, isReadOnly);
+    boolean isAllLocal = (localMillis == LocalRetention.SAME_AS_TOTAL || localMillis == millis)
+        && (localBytes == LocalRetention.SAME_AS_TOTAL || localBytes == bytes);
     if (isAllLocal && !isReadOnly) {
       findings.add(
           RETENTION_WITHOUT_EFFECT,
@@ -95,21 +96,22 @@ record TieredTopics(List<Pool> pools, BrokerConfig controller, Findings findings
 
   private void checkLocalRetention(
       String name,
-      Map<String, Option> written,
+      Map<String, Option> declaredOptions,
       String option,
       long local,
       long total,
       boolean isReadOnly) {
     String all = option.replace("local.", "");
-    boolean differs = isReadOnly && local != LocalRetention.SAME && local != total;
+    boolean differs = isReadOnly && local != LocalRetention.SAME_AS_TOTAL && local != total;
     if (differs || LocalRetention.exceedsTotalRetention(local, total)) {
-      Option place = written.getOrDefault(option, written.getOrDefault(all, written.get(ENABLE)));
+      Option place = declaredOptions.getOrDefault(
+          option, declaredOptions.getOrDefault(all, declaredOptions.get(ENABLE)));
       findings.add(
           UNKNOWN_OPTION,
           place.keyPlace(),
           "\"%s\" has %s=%s and %s=%s".formatted(name, option, local, all, total)
               + (differs ? ", but remote.log.copy.disable=true" : "")
-              + REJECTED,
+              + REJECTION_SUFFIX,
           differs
               ? "write %s: -2, which means the same as %s".formatted(option, all)
               : "%s must not be above %s, which includes what is uploaded".formatted(option, all));

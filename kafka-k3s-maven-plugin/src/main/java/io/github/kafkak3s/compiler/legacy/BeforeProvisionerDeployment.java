@@ -27,7 +27,7 @@ record BeforeProvisionerDeployment(Cluster cluster) implements Downgrade {
         cluster,
         object,
         config -> config
-            .replace(ExporterRenderer.TARGETS, "")
+            .replace(ExporterRenderer.BROKER_LABEL_SETTING, "")
             .replace(", tlscheck]", "]")
             .replaceFirst("(?s)  tlscheck:\n.*", ""));
     String name = object.getMetadata().getName();

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The annotation that lists the accepted breaking changes by rule id, oldest first, such as {@code
- * KK9505 KK9501}. Only the ids that a commit appends count as accepted by that commit. Reviewers
- * therefore see them in the diff, and reverting a commit does not accept anything.
+ * The annotation that lists the accepted breaking changes by rule id, oldest first, such as
+ * {@code KK9505 KK9501}. Only the ids that a commit appends count as accepted by that commit.
+ * Reviewers therefore see them in the diff, and reverting a commit does not accept anything.
  */
 public final class AcceptedChanges {
   private static final String KEY = "kafka-k3s/accepted";
@@ -72,8 +72,8 @@ public final class AcceptedChanges {
    */
   public static Optional<String> rejectionReason(
       Map<String, String> live, Map<String, String> committed) {
-    String before = live.getOrDefault(AdmissionPolicyRenderer.PODS, "");
-    String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS, "");
+    String before = live.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
+    String after = committed.getOrDefault(AdmissionPolicyRenderer.PODS_ANNOTATION, "");
     List<String> removed = new ArrayList<>(List.of(before.split(" ")));
     removed.removeAll(List.of(after.split(" ")));
     if (before.isEmpty() || removed.isEmpty() || !of(live).equals(of(committed))) {
@@ -86,8 +86,8 @@ public final class AcceptedChanges {
   }
 
   /** Concatenates two space-separated lists of accepted rule ids. */
-  public static String join(String first, String then) {
-    return (first + " " + then).strip();
+  public static String join(String first, String second) {
+    return (first + " " + second).strip();
   }
 
   /** Returns the rule ids that {@code after} appends to {@code before}. */

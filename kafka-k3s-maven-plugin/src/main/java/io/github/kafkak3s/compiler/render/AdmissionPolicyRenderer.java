@@ -26,12 +26,12 @@ public final class AdmissionPolicyRenderer {
   public static final String BINDING = "ValidatingAdmissionPolicyBinding";
 
   /** The annotation that lists the cluster's pod names. */
-  static final String PODS = "kafka-k3s/pods";
+  static final String PODS_ANNOTATION = "kafka-k3s/pods";
 
   /**
    * The kinds whose updates the policy checks. Jobs are excluded because they are never updated.
    */
-  private static final Set<String> COMPARED = Set.of(
+  private static final Set<String> CHECKED_KINDS = Set.of(
       "ConfigMap",
       "Deployment",
       "NetworkPolicy",
@@ -51,7 +51,7 @@ public final class AdmissionPolicyRenderer {
    * The name of the admission policy variable that lists all breaking changes that had been
    * accepted when the policy was generated.
    */
-  private static final String ACCEPTED = "acceptedHere";
+  private static final String ACCEPTED_VARIABLE = "acceptedHere";
 
   private AdmissionPolicyRenderer() {}
 
@@ -88,15 +88,15 @@ public final class AdmissionPolicyRenderer {
   }
 
   static boolean isCheckedByPolicy(Map<String, Object> object) {
-    return YamlTrees.valueAt(object, "metadata", "annotations", PODS) != null;
+    return YamlTrees.valueAt(object, "metadata", "annotations", PODS_ANNOTATION) != null;
   }
 
   /** Adds the policy's annotations to an already patched object. */
   static void annotate(Cluster cluster, Compatibility compatibility, Map<String, Object> object) {
     String kind = String.valueOf(object.get("kind"));
-    if (COMPARED.contains(kind)) {
+    if (CHECKED_KINDS.contains(kind)) {
       List<String> pods = cluster.nodes().stream().map(ClusterNode::podName).toList();
-      Annotations.add(object, PODS, String.join(" ", pods));
+      Annotations.add(object, PODS_ANNOTATION, String.join(" ", pods));
     }
 
     if (compatibility.isPrunedLast(kind)
@@ -117,12 +117,13 @@ public final class AdmissionPolicyRenderer {
   static void recordAcceptedChanges(Map<String, Object> policy, String accepted) {
     if (POLICY.equals(policy.get("kind")) && policy.get("spec") instanceof Map<?, ?> old) {
       Map<String, Object> spec = Annotations.copyOf(old);
-      Object accepting = Json.object("name", ACCEPTED, "expression", "'" + accepted + "'");
+      Object accepting = Json.object("name", ACCEPTED_VARIABLE, "expression", "'" + accepted + "'");
       spec.computeIfPresent(
           "variables",
           (key, variables) -> ((List<?>) variables)
               .stream()
-                  .map(each -> ACCEPTED.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
+                  .map(each ->
+                      ACCEPTED_VARIABLE.equals(YamlTrees.valueAt(each, "name")) ? accepting : each)
                   .toList());
       policy.put("spec", spec);
     }

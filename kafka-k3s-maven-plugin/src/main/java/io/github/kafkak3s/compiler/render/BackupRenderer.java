@@ -35,7 +35,7 @@ record BackupRenderer(Cluster cluster, Backup backup) {
   private static final long DEADLINE_SECONDS = Duration.ofHours(12).toSeconds();
 
   /** The exit code with which {@code backup.jar} reports an error that a retry cannot fix. */
-  private static final int NEEDS_USER = 2;
+  private static final int PERMANENT_FAILURE_EXIT_CODE = 2;
 
   /**
    * Renders all backup and restore objects.
@@ -119,7 +119,13 @@ record BackupRenderer(Cluster cluster, Backup backup) {
         "action",
         "FailJob",
         "onExitCodes",
-        Json.object("containerName", "restore", "operator", "In", "values", List.of(NEEDS_USER)));
+        Json.object(
+            "containerName",
+            "restore",
+            "operator",
+            "In",
+            "values",
+            List.of(PERMANENT_FAILURE_EXIT_CODE)));
     Map<String, Object> job = renderJobSpec(pod, 6);
     job.put("podFailurePolicy", Map.of("rules", List.of(ignoreEviction, failAtOnce)));
     job.put("ttlSecondsAfterFinished", RESTORE_TTL_SECONDS);

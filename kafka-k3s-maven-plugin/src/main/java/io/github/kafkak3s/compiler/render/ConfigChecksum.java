@@ -70,10 +70,10 @@ final class ConfigChecksum {
    *     version do
    */
   private static SortedMap<String, Object> entriesRequiringRestart(
-      Map<String, Object> map, boolean withScript) {
+      Map<String, Object> configMap, boolean withScript) {
     SortedMap<String, Object> content = new TreeMap<>();
     for (String field : new String[] {"data", "binaryData"}) {
-      if (map.get(field) instanceof Map<?, ?> entries) {
+      if (configMap.get(field) instanceof Map<?, ?> entries) {
         content.putAll(Annotations.copyOf(entries));
       }
     }

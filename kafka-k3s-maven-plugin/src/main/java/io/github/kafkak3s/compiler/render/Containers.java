@@ -34,7 +34,7 @@ public final class Containers {
   /** The {@code env} binary, used to set variables for the server process only. */
   static final String ENV = "/usr/bin/env";
 
-  private static final Pattern OTHER_COLLECTOR =
+  private static final Pattern NON_G1_COLLECTOR =
       Pattern.compile("-XX:\\+Use(Serial|Parallel|Z|Shenandoah|Epsilon)GC");
   private static final String LOG_DIR = "LOG_DIR=" + MountPaths.LOGS;
 
@@ -70,7 +70,7 @@ public final class Containers {
     Container container = createKafkaPodContainer("kafka", cluster);
     container.setCommand(kafkaCommand(cluster, pool));
     container.setArgs(kafkaArguments(cluster, pool));
-    container.setVolumeMounts(Volumes.mountsOfKafka(cluster, pool));
+    container.setVolumeMounts(Volumes.kafkaContainerMounts(cluster, pool));
     container.setPorts(renderPorts(cluster, pool));
     container.setResources(
         createResourceRequirements(pool.resources().requests(), pool.resources().limits()));
@@ -121,7 +121,7 @@ public final class Containers {
    */
   private static String joinJvmOptions(List<String> options) {
     boolean isOther =
-        options.stream().anyMatch(option -> OTHER_COLLECTOR.matcher(option).matches());
+        options.stream().anyMatch(option -> NON_G1_COLLECTOR.matcher(option).matches());
     return (isOther ? "-XX:-UseG1GC " : "") + String.join(" ", options);
   }
 

@@ -12,24 +12,28 @@ import java.util.regex.Pattern;
  * annotations.
  */
 public final class DefaultsAnnotation {
-  private static final String LEVEL = "kafka-k3s/defaults";
-  private static final String FORMED = "kafka-k3s/formed-with-defaults";
+  private static final String DEFAULTS_VERSION_KEY = "kafka-k3s/defaults";
+  private static final String FORMED_WITH_VERSION_KEY = "kafka-k3s/formed-with-defaults";
 
   /**
    * Matches a generated annotation line. A regular expression is used because a YAML parser would
    * fail on a file with merge conflict markers.
    */
-  private static final Pattern LINE =
-      Pattern.compile("(?m)^ {4}(" + LEVEL + "|" + FORMED + "): \"([0-9]{1,6})\"$");
+  private static final Pattern LINE = Pattern.compile(
+      "(?m)^ {4}(" + DEFAULTS_VERSION_KEY + "|" + FORMED_WITH_VERSION_KEY + "): \"([0-9]{1,6})\"$");
 
   private DefaultsAnnotation() {}
 
   /** Adds the annotations to an already patched object, if it is a StatefulSet. */
   static void add(Defaults defaults, Map<String, Object> object) {
     if (defaults.level() != Level.INITIAL && "StatefulSet".equals(object.get("kind"))) {
-      Annotations.add(object, LEVEL, Integer.toString(defaults.level().number()));
-      if (defaults.formed() != defaults.level()) {
-        Annotations.add(object, FORMED, Integer.toString(defaults.formed().number()));
+      Annotations.add(
+          object, DEFAULTS_VERSION_KEY, Integer.toString(defaults.level().number()));
+      if (defaults.initialLevel() != defaults.level()) {
+        Annotations.add(
+            object,
+            FORMED_WITH_VERSION_KEY,
+            Integer.toString(defaults.initialLevel().number()));
       }
     }
   }
@@ -41,7 +45,7 @@ public final class DefaultsAnnotation {
     Matcher line = LINE.matcher(statefulSet);
     while (line.find()) {
       Level found = Level.ofNumber(Integer.parseInt(line.group(2)));
-      if (line.group(1).equals(LEVEL)) {
+      if (line.group(1).equals(DEFAULTS_VERSION_KEY)) {
         level = found;
       } else {
         formed = found;

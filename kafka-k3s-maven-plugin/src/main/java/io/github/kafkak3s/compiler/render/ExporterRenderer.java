@@ -27,7 +27,8 @@ public final class ExporterRenderer {
   private static final String NAME = "exporter";
   private static final String CONFIG = "CONFIG";
   private static final String PASSWORD = "PASSWORD";
-  private static final String GATES = "--feature-gates=-receiver.kafkametricsreceiver.UseFranzGo";
+  private static final String FEATURE_GATES =
+      "--feature-gates=-receiver.kafkametricsreceiver.UseFranzGo";
 
   /**
    * The OpenTelemetry Collector config. Metrics expire after 2.5 collection intervals, and client
@@ -65,7 +66,7 @@ public final class ExporterRenderer {
    * checks the certificates that the brokers actually serve, which can differ from the certificate
    * in the Secret.
    */
-  private static final String CERTIFICATES = """
+  private static final String TLS_CHECK_RECEIVER = """
         tlscheck:
           targets: [%s]
           collection_interval: 60s
@@ -76,7 +77,8 @@ public final class ExporterRenderer {
    * The Collector setting that labels each certificate metric with the broker's address. All
    * brokers share one certificate, so their metrics would otherwise be indistinguishable.
    */
-  public static final String TARGETS = "\n    resource_to_telemetry_conversion: {enabled: true}";
+  public static final String BROKER_LABEL_SETTING =
+      "\n    resource_to_telemetry_conversion: {enabled: true}";
 
   private ExporterRenderer() {}
 
@@ -107,7 +109,7 @@ public final class ExporterRenderer {
     Listener listener = cluster.mostSecureListener(Listener.Purpose.CLIENTS);
     Container container =
         Containers.createRestrictedContainer(NAME, metrics.exporter().orElseThrow(), cluster);
-    container.setArgs(List.of("--config=env:" + CONFIG, GATES));
+    container.setArgs(List.of("--config=env:" + CONFIG, FEATURE_GATES));
     List<EnvVar> variables = new ArrayList<>();
     variables.add(new EnvVar(CONFIG, renderCollectorConfig(cluster, listener), null));
     if (listener.requiresPassword()) {
@@ -120,7 +122,7 @@ public final class ExporterRenderer {
     container.setResources(Containers.createResourceRequirements(
         Map.of("cpu", "20m", "memory", "128Mi"),
         Containers.helperLimits(cluster, "500m", "256Mi")));
-    container.setVolumeMounts(Volumes.mountsOfExporter(cluster));
+    container.setVolumeMounts(Volumes.exporterMounts(cluster));
     return container;
   }
 
@@ -130,7 +132,7 @@ public final class ExporterRenderer {
     StringBuilder text = new StringBuilder(CONFIGURATION.formatted(
         PORT,
         clusterLabelValue(cluster),
-        checksCertificates ? TARGETS : "",
+        checksCertificates ? BROKER_LABEL_SETTING : "",
         receivers,
         ProvisionState.clientBootstrapServers(cluster)));
     if (listener.isEncrypted()) {
@@ -145,7 +147,7 @@ public final class ExporterRenderer {
       text.append(SASL.formatted(Metrics.USER, PASSWORD));
     }
     if (checksCertificates) {
-      text.append(CERTIFICATES.formatted(cluster.brokers().stream()
+      text.append(TLS_CHECK_RECEIVER.formatted(cluster.brokers().stream()
           .map(broker -> "{endpoint: \"" + broker.host() + ":" + listener.port() + "\"}")
           .collect(Collectors.joining(", "))));
     }

@@ -43,7 +43,7 @@ final class ExternalAccessRenderer {
   }
 
   private static Service renderService(
-      Cluster cluster, Listener listener, String of, int externalPort) {
+      Cluster cluster, Listener listener, String namePrefix, int externalPort) {
     ExposureType type = listener.exposure().orElseThrow().type();
     ServicePort port = ServiceRenderer.toServicePort(listener);
     ServiceSpec spec = new ServiceSpec();
@@ -59,11 +59,11 @@ final class ExternalAccessRenderer {
       case TRAEFIK -> spec.setType("ClusterIP");
     }
     spec.setPorts(List.of(port));
-    return ServiceRenderer.createService(cluster, objectNameFor(of, listener), spec);
+    return ServiceRenderer.createService(cluster, objectNameFor(namePrefix, listener), spec);
   }
 
-  private static String objectNameFor(String of, Listener listener) {
-    return of + "-" + listener.portName();
+  private static String objectNameFor(String namePrefix, Listener listener) {
+    return namePrefix + "-" + listener.portName();
   }
 
   /** Returns the Traefik TLS passthrough route, or empty for other exposure types. */
@@ -90,9 +90,10 @@ final class ExternalAccessRenderer {
         spec));
   }
 
-  private static Map<String, Object> renderTraefikRoute(String host, String of, Listener listener) {
+  private static Map<String, Object> renderTraefikRoute(
+      String host, String namePrefix, Listener listener) {
     Map<String, Object> service =
-        Json.object("name", objectNameFor(of, listener), "port", listener.port());
+        Json.object("name", objectNameFor(namePrefix, listener), "port", listener.port());
     return Json.object("match", "HostSNI(`%s`)".formatted(host), "services", List.of(service));
   }
 }

@@ -33,7 +33,7 @@ public final class FormatScript {
    * The format script for clusters in which the format policy file alone decides whether a disk may
    * be formatted.
    */
-  private static final String BY_POLICY =
+  private static final String POLICY_ONLY_TEMPLATE =
       Resources.readText(FormatScript.class, "format-by-policy.sh");
 
   /**
@@ -41,7 +41,7 @@ public final class FormatScript {
    * config and all disks are formatted. The script's argument is the directory for the copy; pods
    * with an older defaults version pass no argument.
    */
-  private static final String RESTARTED = """
+  private static final String RESTART_CHECK = """
       copy=$*
       # The node has restarted: the pod keeps its files, since newer ones may name what it does not mount.
       if [ -n "$copy" ] && [ -s "$copy/$POD_NAME.properties" ]@formatted@; then
@@ -53,7 +53,7 @@ public final class FormatScript {
    * The last part of the format script, which copies the config for the Kafka container. It runs
    * last so that a config that {@code kafka-storage} rejects is not copied.
    */
-  private static final String COPY = """
+  private static final String COPY_CONFIG = """
       if [ -n "$copy" ]; then
         cp -fLR @config@/* "$copy/"
       fi
@@ -66,18 +66,18 @@ public final class FormatScript {
    * A grep pattern that matches the config of a Kafka node with a static voter list. Nodes without
    * such a list join the running quorum.
    */
-  private static final String LISTS_VOTERS = "^controller.quorum.voters=";
+  private static final String VOTER_LIST_PATTERN = "^controller.quorum.voters=";
 
-  private static final String OBSERVES =
-      " $(grep -q '" + LISTS_VOTERS + "' \"$config\" || echo --no-initial-controllers)";
+  private static final String NO_INITIAL_CONTROLLERS_ARGUMENT =
+      " $(grep -q '" + VOTER_LIST_PATTERN + "' \"$config\" || echo --no-initial-controllers)";
 
   private FormatScript() {}
 
   /** Returns the script for the nodes of a pool. */
   static String renderScript(Cluster cluster, Pool pool) {
     String template =
-        selectTemplate(cluster, pool).replace("@restarted@", RESTARTED).replace("@exec@", "");
-    return fillPlaceholders(template + COPY, cluster, pool);
+        selectTemplate(cluster, pool).replace("@restarted@", RESTART_CHECK).replace("@exec@", "");
+    return fillPlaceholders(template + COPY_CONFIG, cluster, pool);
   }
 
   /** Replaces the placeholders for paths, tools and arguments in a script template. */
@@ -98,8 +98,8 @@ public final class FormatScript {
         .replace("@cluster-id@", cluster.clusterId())
         // A controller without a voter list cannot elect itself leader, so it may always format an
         // empty disk.
-        .replace("@guarded@", isDynamic ? LISTS_VOTERS : "^process.roles=.*controller")
-        .replace("@more@", version + (isDynamic ? OBSERVES : ""));
+        .replace("@guarded@", isDynamic ? VOTER_LIST_PATTERN : "^process.roles=.*controller")
+        .replace("@more@", version + (isDynamic ? NO_INITIAL_CONTROLLERS_ARGUMENT : ""));
   }
 
   /** Returns the additional shell conditions that test whether all disks are formatted. */
@@ -113,7 +113,7 @@ public final class FormatScript {
     if (cluster.bootstrapsAutomatically()) {
       return TEMPLATE.replace("@controller@", runsFormatGuard(cluster, pool) ? CONTROLLER : "");
     }
-    return BY_POLICY;
+    return POLICY_ONLY_TEMPLATE;
   }
 
   /**

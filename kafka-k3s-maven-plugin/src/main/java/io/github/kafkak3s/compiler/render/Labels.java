@@ -18,7 +18,7 @@ import java.util.Optional;
  * included {@code app.kubernetes.io/instance}, Argo CD's label tracking could prune the PVCs.
  */
 public final class Labels {
-  static final Map<String, String> OF_NAMESPACE =
+  static final Map<String, String> NAMESPACE_LABELS =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
   /** The label of the provisioner pod. */
@@ -60,7 +60,7 @@ public final class Labels {
   }
 
   /** Returns the labels of a pool's pods. */
-  static Map<String, String> ofPods(Cluster cluster, Pool pool) {
+  static Map<String, String> poolPodLabels(Cluster cluster, Pool pool) {
     Map<String, String> labels = commonLabels(cluster);
     labels.put(POOL, pool.name());
     labels.put(NODE, YES);
@@ -114,11 +114,11 @@ public final class Labels {
    * key, the generated value is kept.
    */
   public static Map<String, String> withUserEntries(
-      Map<String, String> ours, Map<String, String> users) {
-    for (Map.Entry<String, String> entry : users.entrySet()) {
-      ours.putIfAbsent(entry.getKey(), entry.getValue());
+      Map<String, String> generatedEntries, Map<String, String> userEntries) {
+    for (Map.Entry<String, String> entry : userEntries.entrySet()) {
+      generatedEntries.putIfAbsent(entry.getKey(), entry.getValue());
     }
-    return ours;
+    return generatedEntries;
   }
 
   private static Map<String, String> matchLabelsWith(Cluster cluster, String key, String value) {

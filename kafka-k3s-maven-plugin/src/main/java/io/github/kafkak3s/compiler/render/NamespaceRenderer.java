@@ -17,7 +17,7 @@ final class NamespaceRenderer {
 
   static Namespace render(Cluster cluster) {
 
-    Map<String, String> labels = new LinkedHashMap<>(Labels.OF_NAMESPACE);
+    Map<String, String> labels = new LinkedHashMap<>(Labels.NAMESPACE_LABELS);
     for (String mode : new String[] {"enforce", "audit", "warn"}) {
       if (!mode.equals("enforce") || isDedicatedToKafka(cluster)) {
         labels.put("pod-security.kubernetes.io/" + mode, "restricted");

@@ -17,11 +17,11 @@ import java.util.Map;
  * model's field names match the Kubernetes API, so no JSON mapper is needed. Loading a mapper would
  * take longer than the rest of the {@code generate} goal.
  *
- * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because {@code
- * emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
+ * <p>Nulls, empty lists and empty maps are omitted. Empty objects are kept, because
+ * {@code emptyDir: {}} and {@code namespaceSelector: {}} are meaningful.
  */
 final class ObjectTree {
-  private static final String MORE = "additionalProperties";
+  private static final String ADDITIONAL_PROPERTIES = "additionalProperties";
 
   private ObjectTree() {}
 
@@ -35,7 +35,7 @@ final class ObjectTree {
       if (Modifier.isStatic(field.getModifiers())) {
         continue;
       }
-      if (field.getName().equals(MORE)) {
+      if (field.getName().equals(ADDITIONAL_PROPERTIES)) {
         copy((Map<?, ?>) read(field, object), tree);
       } else {
         putUnlessEmpty(tree, jsonName(field), read(field, object));

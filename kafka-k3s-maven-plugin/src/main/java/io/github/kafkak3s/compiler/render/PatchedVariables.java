@@ -15,17 +15,18 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Handles environment variables that a patch adds to a container, but that the container's {@code
- * env NAME=…} command would override. If a variable holds a list, such as {@code KAFKA_OPTS}, the
- * patched value is appended to the value in the command. Any other overridden variable is reported
- * as a finding.
+ * Handles environment variables that a patch adds to a container, but that the container's
+ * {@code env NAME=…} command would override. If a variable holds a list, such as
+ * {@code KAFKA_OPTS}, the patched value is appended to the value in the command. Any other
+ * overridden variable is reported as a finding.
  *
  * @param addsLists whether to append list-valued variables; false for bundles with an older
  *     defaults version, so that their pods do not restart
  */
 record PatchedVariables(boolean addsLists, Findings findings) {
   /** The separator of each list-valued variable. */
-  private static final Map<String, String> LISTS = Map.of("KAFKA_OPTS", " ", "CLASSPATH", ":");
+  private static final Map<String, String> LIST_SEPARATORS =
+      Map.of("KAFKA_OPTS", " ", "CLASSPATH", ":");
 
   /** The kafka.yaml field that controls each variable of the {@code kafka} container. */
   private static final Map<String, String> FIELDS =
@@ -64,8 +65,8 @@ record PatchedVariables(boolean addsLists, Findings findings) {
         if (!word.startsWith(name + "=") || word.contains(reference) || word.contains(value)) {
           continue;
         }
-        if (addsLists && LISTS.containsKey(name)) {
-          String both = word + LISTS.get(name) + reference;
+        if (addsLists && LIST_SEPARATORS.containsKey(name)) {
+          String both = word + LIST_SEPARATORS.get(name) + reference;
           operations.add(new PatchOperation(
               placeOf.apply(name), PatchOperation.Kind.REPLACE, pointer + i, "", both));
         } else {
@@ -87,7 +88,7 @@ record PatchedVariables(boolean addsLists, Findings findings) {
         place,
         "the variable %s has no effect: the command of the container %s replaces it"
             .formatted(name, container),
-        LISTS.containsKey(name)
+        LIST_SEPARATORS.containsKey(name)
             ? help + ", or change restart: with the newer defaults the command adds it"
             : help));
   }

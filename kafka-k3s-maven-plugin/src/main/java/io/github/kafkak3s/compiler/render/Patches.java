@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 
 /** Applies the user's patches during one rendering and tracks which targets exist. */
 final class Patches {
-  private static final List<List<String>> IDENTITY = List.of(
+  private static final List<List<String>> IDENTITY_FIELDS = List.of(
       List.of("apiVersion"),
       List.of("kind"),
       List.of("metadata", "name"),
@@ -83,17 +83,19 @@ final class Patches {
 
   /** Appends patched environment variables to the container commands that would override them. */
   private Map<String, Object> mergePatchedVariables(
-      Map<String, Object> object, List<ObjectPatch> done) {
-    Place first = done.get(0).place();
+      Map<String, Object> object, List<ObjectPatch> appliedPatches) {
+    Place first = appliedPatches.get(0).place();
     List<PatchOperation> operations = variables.buildMergeOperations(
         toYamlNode(object),
-        name -> done.stream()
+        name -> appliedPatches.stream()
             .flatMap(patch -> patch.operations().stream())
             .filter(operation -> operation.toTree().toString().contains(name))
             .map(PatchOperation::place)
             .findFirst()
             .orElse(first));
-    return operations.isEmpty() ? object : apply(object, done.get(0), operations, findings);
+    return operations.isEmpty()
+        ? object
+        : apply(object, appliedPatches.get(0), operations, findings);
   }
 
   private static String translatedTargetOf(ObjectPatch patch) {
@@ -160,7 +162,7 @@ final class Patches {
             operation.place(),
             "%s on %s does not apply: %s"
                 .formatted(
-                    operation.kind().word(),
+                    operation.kind().opName(),
                     formatTarget(patch.kind(), patch.name()),
                     failure.getMessage()),
             "");
@@ -183,7 +185,7 @@ final class Patches {
 
   private static void rejectIdentityChange(YamlNode before, YamlNode after)
       throws JsonPatch.Failure {
-    for (List<String> field : IDENTITY) {
+    for (List<String> field : IDENTITY_FIELDS) {
       String[] path = field.toArray(String[]::new);
       if (after == null || !before.textAt(path).equals(after.textAt(path))) {
         throw new JsonPatch.Failure(

@@ -40,7 +40,7 @@ public final class PodTemplateRenderer {
     Labels.withUserEntries(
         annotations, Located.values(pool.spec().value(PoolSpec.POD_ANNOTATIONS)));
     return createPodTemplate(
-        Labels.ofPods(cluster, pool), annotations, renderKafkaPodSpec(cluster, pool));
+        Labels.poolPodLabels(cluster, pool), annotations, renderKafkaPodSpec(cluster, pool));
   }
 
   /**

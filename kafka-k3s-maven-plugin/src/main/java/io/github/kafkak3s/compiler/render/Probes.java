@@ -24,8 +24,8 @@ public final class Probes {
   private static final int MEBIBYTES_PER_MINUTE = 6000;
 
   /**
-   * The time that a broker waits for the quorum before it exits. It must equal {@code
-   * initial.broker.registration.timeout.ms}.
+   * The time that a broker waits for the quorum before it exits. It must equal
+   * {@code initial.broker.registration.timeout.ms}.
    */
   private static final int MINUTES_TO_REGISTER = 10;
 

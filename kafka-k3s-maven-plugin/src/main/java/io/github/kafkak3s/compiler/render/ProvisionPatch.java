@@ -67,9 +67,9 @@ final class ProvisionPatch {
         operation.value()));
   }
 
-  private static String replacePathPrefix(String path, String here, String there) {
-    return path.equals(here) || path.startsWith(here + "/")
-        ? there + path.substring(here.length())
+  private static String replacePathPrefix(String path, String oldPrefix, String newPrefix) {
+    return path.equals(oldPrefix) || path.startsWith(oldPrefix + "/")
+        ? newPrefix + path.substring(oldPrefix.length())
         : path;
   }
 }

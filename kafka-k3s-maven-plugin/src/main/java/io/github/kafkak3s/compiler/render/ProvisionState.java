@@ -24,7 +24,7 @@ public final class ProvisionState {
 
   private static final String MIN_ISR = "min.insync.replicas";
   private static final int MAX_SERVERS = 3;
-  private static final int MAX_PART = 200_000;
+  private static final int MAX_PART_LENGTH = 200_000;
 
   private ProvisionState() {}
 
@@ -37,7 +37,7 @@ public final class ProvisionState {
     List<String> parts = new ArrayList<>();
     StringBuilder part = new StringBuilder();
     for (String line : renderDesiredState(cluster).split("(?<=\n)")) {
-      if (part.length() + line.length() > MAX_PART) {
+      if (part.length() + line.length() > MAX_PART_LENGTH) {
         parts.add(part.toString());
         part.setLength(0);
       }
@@ -102,7 +102,7 @@ public final class ProvisionState {
   private static String authenticationMethod(Security security) {
     return security.authentication() == Authentication.OAUTH
         ? "oauthbearer"
-        : security.authentication().word();
+        : security.authentication().yamlValue();
   }
 
   private static void appendUser(User user, StringBuilder text) {

@@ -27,7 +27,7 @@ import java.util.Optional;
  * annotations derived from the patched objects.
  */
 public final class Renderer {
-  private static final int HASH = 10;
+  private static final int HASH_LENGTH = 10;
 
   private final Cluster cluster;
   private final Patches patches;
@@ -159,7 +159,7 @@ public final class Renderer {
     Map<String, Object> metadata = Annotations.copyOf((Map<?, ?>) tree.get("metadata"));
     String name = (String) metadata.get("name");
     String hash = new Checksum().add(YamlWriter.write(CanonicalOrder.of(tree))).hex();
-    String named = name + "-" + hash.substring(0, HASH);
+    String named = name + "-" + hash.substring(0, HASH_LENGTH);
     metadata.put("name", named);
     tree.put("metadata", metadata);
     add(name, tree);

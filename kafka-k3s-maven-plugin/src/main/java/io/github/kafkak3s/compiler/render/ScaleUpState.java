@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * the replication factors of topics that kafka.yaml does not declare.
  */
 final class ScaleUpState {
-  private static final String JOINS = "controller.quorum.auto.join.enable";
+  private static final String AUTO_JOIN_PROPERTY = "controller.quorum.auto.join.enable";
 
   private ScaleUpState() {}
 
@@ -25,7 +25,7 @@ final class ScaleUpState {
     List<ClusterNode> controllers = cluster.hasDynamicQuorum() ? cluster.controllers() : List.of();
     for (ClusterNode node : controllers) {
       text.append("controller ").append(node.id());
-      if (!node.options().containsKey(JOINS)) {
+      if (!node.options().containsKey(AUTO_JOIN_PROPERTY)) {
         text.append(' ').append(controllerEndpoints(cluster, node));
       }
       text.append('\n');

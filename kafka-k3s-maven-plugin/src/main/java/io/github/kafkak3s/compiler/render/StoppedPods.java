@@ -12,7 +12,7 @@ import java.util.Set;
 final class StoppedPods {
   private static final String SPEC = "spec";
   private static final String REPLICAS = "replicas";
-  private static final Set<String> SCALED = Set.of("StatefulSet", "Deployment");
+  private static final Set<String> SCALABLE_KINDS = Set.of("StatefulSet", "Deployment");
 
   private StoppedPods() {}
 
@@ -21,9 +21,9 @@ final class StoppedPods {
       return;
     }
     Map<String, Object> spec = Annotations.copyOf(old);
-    if (SCALED.contains(object.get("kind"))) {
+    if (SCALABLE_KINDS.contains(object.get("kind"))) {
       Object replicas = spec.getOrDefault(REPLICAS, 1);
-      Annotations.add(object, Workload.STOPPED, String.valueOf(replicas));
+      Annotations.add(object, Workload.STOPPED_REPLICAS_ANNOTATION, String.valueOf(replicas));
       spec.put(REPLICAS, 0);
     } else if ("PrometheusRule".equals(object.get("kind"))) {
       // Remove the alerts, which would fire for as long as the cluster is stopped.

@@ -84,7 +84,7 @@ public final class Volumes {
     return mounts;
   }
 
-  static List<VolumeMount> mountsOfKafka(Cluster cluster, Pool pool) {
+  static List<VolumeMount> kafkaContainerMounts(Cluster cluster, Pool pool) {
     return commonMounts(cluster, pool, COPY);
   }
 
@@ -174,7 +174,7 @@ public final class Volumes {
     return List.of(createVolume(TLS, "secret", Map.of("secretName", secret, "items", items)));
   }
 
-  static List<VolumeMount> mountsOfExporter(Cluster cluster) {
+  static List<VolumeMount> exporterMounts(Cluster cluster) {
     return cluster.security().isEmpty()
         ? List.of()
         : List.of(readOnlyMount(TLS, SecurityOptions.TLS_PATH));

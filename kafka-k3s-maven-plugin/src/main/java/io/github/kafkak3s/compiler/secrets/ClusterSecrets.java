@@ -154,13 +154,13 @@ final class ClusterSecrets {
    * @param name a name from {@link #secretNamesExceptCa}
    * @param authority the CA that signs the Secret's certificates; empty if cert-manager issues them
    * @param issuerCa the CA certificates of cert-manager's issuer as PEM, if they are known
-   * @param ownPassword the user's password; empty to generate a random password
+   * @param providedPassword the user's password; empty to generate a random password
    */
   String generateManifest(
       String name,
       Optional<Authority> authority,
       Optional<String> issuerCa,
-      Optional<String> ownPassword)
+      Optional<String> providedPassword)
       throws GeneralSecurityException {
     if (name.equals(security.secretName())) {
       return generateNodeSecret(authority.orElseThrow());
@@ -188,7 +188,7 @@ final class ClusterSecrets {
       } else if (security.authentication() == Authentication.SCRAM_SHA_512) {
         addTokenClient(user, client, data);
         type = "kubernetes.io/basic-auth";
-        setPassword(user, ownPassword.orElseGet(Passwords::random), data, client);
+        setPassword(user, providedPassword.orElseGet(Passwords::random), data, client);
       } else {
         type = TLS;
         setCertificate(user, authority.orElseThrow(), data, client);
@@ -271,7 +271,7 @@ final class ClusterSecrets {
     data.putAll(login);
     client.put("security.protocol", "SASL_SSL");
     client.put("sasl.mechanism", "SCRAM-SHA-512");
-    client.put("sasl.jaas.config", JaasText.Module.of("SCRAM-SHA-512", login).option());
+    client.put("sasl.jaas.config", JaasText.Module.of("SCRAM-SHA-512", login).toPropertyValue());
   }
 
   private static void setCertificate(

@@ -24,7 +24,7 @@ public final class SecretDirectory {
   /**
    * The output file of {@link #fetchCommand}, deleted once it is split into one file per Secret.
    */
-  private static final String FETCHED = "from_cluster.yaml";
+  private static final String FETCHED_SECRETS_FILE = "from_cluster.yaml";
 
   private final Path path;
   private final ClusterSecrets secrets;
@@ -75,7 +75,7 @@ public final class SecretDirectory {
    * generated.
    */
   public boolean mustFetchFirst() {
-    return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED));
+    return committed.isInUse() && isEmpty() && !Files.exists(path.resolve(FETCHED_SECRETS_FILE));
   }
 
   /** Returns the other namespaces that get a copy of a user's Secret. */
@@ -91,20 +91,20 @@ public final class SecretDirectory {
   /**
    * Returns the command that fetches the cluster's Secrets into this directory.
    *
-   * @param shown the directory path, quoted for a shell
+   * @param quotedPath the directory path, quoted for a shell
    */
-  public String fetchCommand(String shown) {
-    return secrets.fetchSecretsCommand() + " > " + shown + "/" + FETCHED;
+  public String fetchCommand(String quotedPath) {
+    return secrets.fetchSecretsCommand() + " > " + quotedPath + "/" + FETCHED_SECRETS_FILE;
   }
 
   /**
    * Returns the command that fetches the CA certificate of the cert-manager issuer into this
    * directory.
    *
-   * @param shown the directory path, quoted for a shell
+   * @param quotedPath the directory path, quoted for a shell
    */
-  public String fetchCaCommand(String shown) {
-    return secrets.fetchCaCommand() + " > " + shown + "/" + ClusterSecrets.CA;
+  public String fetchCaCommand(String quotedPath) {
+    return secrets.fetchCaCommand() + " > " + quotedPath + "/" + ClusterSecrets.CA;
   }
 
   /**
@@ -177,8 +177,8 @@ public final class SecretDirectory {
         kept,
         newAuthority,
         isCommittable,
-        untrusted(kept, authority),
-        inconsistent(kept),
+        findSecretsWithOtherCa(kept, authority),
+        findPasswordMismatches(kept),
         !secrets.needsOwnCa()
             && issuerCa.isEmpty()
             && !secrets.secretNamesExceptCa().isEmpty());
@@ -221,14 +221,14 @@ public final class SecretDirectory {
   /** Splits the fetched Secrets into separate files, without overwriting existing files. */
   private void importFetched(PrivateDirectory directory)
       throws IOException, GeneralSecurityException {
-    Path fetched = path.resolve(FETCHED);
+    Path fetched = path.resolve(FETCHED_SECRETS_FILE);
     if (!Files.exists(fetched)) {
       return;
     }
     Map<String, String> found = SecretManifest.split(Files.readString(fetched));
     if (found.isEmpty() && !committed.isNew()) {
-      throw new GeneralSecurityException(
-          FETCHED + " has no Secret: kubectl failed, or its context is another cluster");
+      throw new GeneralSecurityException(FETCHED_SECRETS_FILE
+          + " has no Secret: kubectl failed, or its context is another cluster");
     }
     List<String> names = new ArrayList<>(secrets.secretNamesExceptCa());
     if (secrets.needsOwnCa()) {
@@ -298,14 +298,15 @@ public final class SecretDirectory {
    * Returns the Secrets in which the password in the client files differs from the {@code password}
    * key.
    */
-  private List<String> inconsistent(List<String> names) throws IOException {
+  private List<String> findPasswordMismatches(List<String> names) throws IOException {
     List<String> inconsistent = new ArrayList<>();
     for (String name : names) {
       if (secrets.hasPassword(name)) {
         String text = readSecretFile(name);
         Optional<String> password = parsePassword(text);
         Properties client = SecretManifest.readClientProperties(text);
-        Optional<String> ofClient = JaasText.option(client.getProperty("sasl.jaas.config", ""))
+        Optional<String> ofClient = JaasText.parsePropertyValue(
+                client.getProperty("sasl.jaas.config", ""))
             .flatMap(jaas -> jaas.sections().stream().findFirst())
             .flatMap(section -> section.modules().stream().findFirst())
             .map(module -> module.options().get("password"));
@@ -338,7 +339,7 @@ public final class SecretDirectory {
   }
 
   /** Returns the Secrets that do not trust the cluster's CA. */
-  private List<String> untrusted(List<String> names, Optional<Authority> authority)
+  private List<String> findSecretsWithOtherCa(List<String> names, Optional<Authority> authority)
       throws IOException {
     List<String> untrusted = new ArrayList<>();
     for (String name : authority.isEmpty() ? List.<String>of() : names) {

@@ -14,7 +14,7 @@ public enum Authentication {
   OAUTH;
 
   /** Returns the value as written in kafka.yaml, such as {@code mutual-tls}. */
-  public String word() {
+  public String yamlValue() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

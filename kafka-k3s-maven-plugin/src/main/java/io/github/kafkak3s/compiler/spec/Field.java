@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param name the YAML key
  * @param type the type that parses and validates the value
  * @param fallback the default value, if it is constant
- * @param defaultWords a human-readable description of the default; empty for a required field
+ * @param defaultDescription a human-readable description of the default; empty for a required field
  * @param doc the field's description for the reference page and the JSON Schema
  */
 public record Field<M, T>(
@@ -19,5 +19,5 @@ public record Field<M, T>(
     ValueType<T> type,
     boolean required,
     Optional<T> fallback,
-    String defaultWords,
+    String defaultDescription,
     String doc) {}

@@ -25,10 +25,10 @@ public abstract class Fields<M> {
    *
    * @param place the map's source location
    * @param entries the raw entries by key
-   * @param written the parsed value of each field that is present
+   * @param parsedValues the parsed value of each field that is present
    */
   record Values(
-      Place place, Map<String, YamlMap.Entry> entries, Map<Field<?, ?>, Located<?>> written) {}
+      Place place, Map<String, YamlMap.Entry> entries, Map<Field<?, ?>, Located<?>> parsedValues) {}
 
   /** Reports conflicts between fields. Called once after parsing. */
   void check(Findings findings) {}
@@ -65,7 +65,7 @@ public abstract class Fields<M> {
   // The cast is safe, because the value was parsed by the field's own type.
   @SuppressWarnings("unchecked")
   public final <T> Optional<Located<T>> find(Field<M, T> field) {
-    return Optional.ofNullable((Located<T>) values.written().get(field));
+    return Optional.ofNullable((Located<T>) values.parsedValues().get(field));
   }
 
   /**
@@ -74,10 +74,11 @@ public abstract class Fields<M> {
    */
   public final Map<String, Located<Object>> podFields() {
     Map<String, Located<Object>> fields = new TreeMap<>();
-    for (Field<?, ?> field : values.written().keySet()) {
+    for (Field<?, ?> field : values.parsedValues().keySet()) {
       if (field.type() instanceof PodFieldType) {
         Place key = values.entries().get(field.name()).keyPlace();
-        fields.put(field.name(), Located.at(key, values.written().get(field).value()));
+        fields.put(
+            field.name(), Located.at(key, values.parsedValues().get(field).value()));
       }
     }
     return fields;

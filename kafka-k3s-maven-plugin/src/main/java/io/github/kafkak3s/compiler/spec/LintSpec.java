@@ -12,10 +12,10 @@ public final class LintSpec extends Fields<LintSpec> {
       FailOn.ERROR,
       "error",
       "The lowest severity that fails the build.");
-  public static final Field<LintSpec, Map<String, Located<Decision>>> RULES = SHAPE.optional(
+  public static final Field<LintSpec, Map<String, Located<RuleOverride>>> RULES = SHAPE.optional(
       "rules",
       Types.mapOf(
-          Types.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), Decision.SHAPE),
+          Types.text("a rule id or slug", "KK[0-9]{4}|[a-z][a-z0-9-]*"), RuleOverride.SHAPE),
       Map.of(),
       "none",
       "Severity overrides by rule id or slug, such as `KK7007: {severity: off, reason: …}`.");
@@ -49,20 +49,20 @@ public final class LintSpec extends Fields<LintSpec> {
   }
 
   /** The settings of one rule. */
-  public static final class Decision extends Fields<Decision> {
-    static final RecordType<Decision> SHAPE =
-        new RecordType<>("the settings of a rule", Decision::new);
+  public static final class RuleOverride extends Fields<RuleOverride> {
+    static final RecordType<RuleOverride> SHAPE =
+        new RecordType<>("the settings of a rule", RuleOverride::new);
 
-    public static final Field<Decision, Level> SEVERITY = SHAPE.required(
+    public static final Field<RuleOverride, Level> SEVERITY = SHAPE.required(
         "severity",
         Types.choice(Level.values()),
         "The severity of the rule's findings. `off` disables the rule.");
-    public static final Field<Decision, String> REASON = SHAPE.required(
+    public static final Field<RuleOverride, String> REASON = SHAPE.required(
         "reason",
         Types.text("a reason", "(?s).*\\S.*"),
         "The reason for the override. An override without a reason has no effect.");
 
-    private Decision(Values values) {
+    private RuleOverride(Values values) {
       super(values);
     }
   }

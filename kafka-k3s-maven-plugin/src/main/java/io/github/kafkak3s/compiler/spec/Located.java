@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * @param <T> the value's type
  * @param value the value
  * @param place the value's location or, for a default, the location of the enclosing map
- * @param written true if the value is in the file, false for a default
+ * @param isExplicit true if the value is in the file, false for a default
  */
-public record Located<T>(T value, Place place, boolean written) {
+public record Located<T>(T value, Place place, boolean isExplicit) {
   /** Returns a value that is written in the file at the given location. */
   public static <T> Located<T> at(Place place, T value) {
     return new Located<>(value, place, true);

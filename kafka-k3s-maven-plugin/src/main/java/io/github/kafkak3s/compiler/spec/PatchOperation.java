@@ -32,13 +32,13 @@ public record PatchOperation(Place place, Kind kind, String path, String from, O
     TEST;
 
     /** Returns the RFC 6902 name, such as {@code add}. */
-    public String word() {
+    public String opName() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /** Returns the operation as an RFC 6902 object. */
   public Map<String, Object> toTree() {
-    return Json.object("op", kind.word(), "path", path, "from", from, "value", value);
+    return Json.object("op", kind.opName(), "path", path, "from", from, "value", value);
   }
 }

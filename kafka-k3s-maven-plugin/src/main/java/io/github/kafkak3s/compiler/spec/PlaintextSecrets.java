@@ -29,7 +29,7 @@ public final class PlaintextSecrets {
    * The lower-case suffixes of property names that hold secrets. Checking them first avoids running
    * the regular expression on most keys.
    */
-  private static final List<String> ENDINGS = List.of(
+  private static final List<String> SECRET_SUFFIXES = List.of(
       "password",
       "passwd",
       "passphrase",
@@ -71,7 +71,7 @@ public final class PlaintextSecrets {
 
   private static boolean isSecret(String name) {
     String lowerCase = name.toLowerCase(Locale.ROOT);
-    for (String ending : ENDINGS) {
+    for (String ending : SECRET_SUFFIXES) {
       if (lowerCase.endsWith(ending)) {
         return name.matches(SECRET_NAME);
       }

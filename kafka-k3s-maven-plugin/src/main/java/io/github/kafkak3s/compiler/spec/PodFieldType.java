@@ -25,9 +25,9 @@ import java.util.TreeMap;
  * into maps, lists and scalars.
  *
  * @param name the field name
- * @param strict an optional type with stricter checks than the Kubernetes schema
+ * @param strictType an optional type with stricter checks than the Kubernetes schema
  */
-record PodFieldType(String name, Optional<ValueType<?>> strict) implements ValueType<Object> {
+record PodFieldType(String name, Optional<ValueType<?>> strictType) implements ValueType<Object> {
   /** Returns the Kubernetes schema of a pod spec. */
   static ApiFields.Type podSpecSchema() {
     return ApiFields.instance()
@@ -39,7 +39,7 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
   @Override
   public Optional<Object> read(YamlNode node, Findings findings) {
     int before = findings.errorCount();
-    strict.ifPresent(type -> type.read(node, findings));
+    strictType.ifPresent(type -> type.read(node, findings));
     Object tree = findings.errorCount() > before
         ? null
         : parseValue(node, podSpecSchema().field(name), findings);
@@ -118,8 +118,8 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
 
   @Override
   public Map<String, Object> schema(boolean partial) {
-    return strict.isPresent()
-        ? strict.get().schema(partial)
+    return strictType.isPresent()
+        ? strictType.get().schema(partial)
         : schema(podSpecSchema().field(name));
   }
 
@@ -144,18 +144,20 @@ record PodFieldType(String name, Optional<ValueType<?>> strict) implements Value
 
   @Override
   public String description() {
-    return strict
+    return strictType
         .map(ValueType::description)
         .orElseGet(() -> describeShape(podSpecSchema().field(name).shape()) + ", as in a pod spec");
   }
 
   @Override
   public String describeForReferencePage(Map<String, String> types) {
-    return strict.map(type -> type.describeForReferencePage(types)).orElseGet(this::description);
+    return strictType
+        .map(type -> type.describeForReferencePage(types))
+        .orElseGet(this::description);
   }
 
   @Override
   public Map<String, RecordType<?>> nestedSections() {
-    return strict.map(ValueType::nestedSections).orElse(Map.of());
+    return strictType.map(ValueType::nestedSections).orElse(Map.of());
   }
 }

@@ -32,9 +32,9 @@ public final class PodSpecFields {
   /**
    * A pod spec field, typed by the Kubernetes schema.
    *
-   * @param strict a type with stricter checks; may be null
+   * @param strictType a type with stricter checks; may be null
    */
-  private record Row(String name, ValueType<?> strict, String doc) {}
+  private record Row(String name, ValueType<?> strictType, String doc) {}
 
   private PodSpecFields() {}
 
@@ -48,7 +48,7 @@ public final class PodSpecFields {
     for (String name : names) {
       Row row = ALL.get(names().indexOf(name));
       map.optional(
-          name, new PodFieldType(name, Optional.ofNullable(row.strict())), "none", row.doc());
+          name, new PodFieldType(name, Optional.ofNullable(row.strictType())), "none", row.doc());
     }
   }
 

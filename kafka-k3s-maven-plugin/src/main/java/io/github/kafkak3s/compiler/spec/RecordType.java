@@ -7,7 +7,7 @@ import io.github.kafkak3s.core.diagnostics.Findings;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.yaml.Json;
 import io.github.kafkak3s.core.yaml.JsonPointer;
-import io.github.kafkak3s.core.yaml.NearEntry;
+import io.github.kafkak3s.core.yaml.MalformedEntry;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
@@ -50,13 +50,13 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
 
   /** Declares an optional field with a constant default. */
   <T> Field<M, T> optional(
-      String name, ValueType<T> type, T fallback, String defaultWords, String doc) {
-    return addField(new Field<>(name, type, false, Optional.of(fallback), defaultWords, doc));
+      String name, ValueType<T> type, T fallback, String defaultDescription, String doc) {
+    return addField(new Field<>(name, type, false, Optional.of(fallback), defaultDescription, doc));
   }
 
   /** Declares an optional field whose default is computed or absent. */
-  <T> Field<M, T> optional(String name, ValueType<T> type, String defaultWords, String doc) {
-    return addField(new Field<>(name, type, false, Optional.empty(), defaultWords, doc));
+  <T> Field<M, T> optional(String name, ValueType<T> type, String defaultDescription, String doc) {
+    return addField(new Field<>(name, type, false, Optional.empty(), defaultDescription, doc));
   }
 
   private <T> Field<M, T> addField(Field<M, T> field) {
@@ -116,7 +116,7 @@ final class RecordType<M extends Fields<M>> implements ValueType<M> {
     if (scalar.isNull() && fields.stream().noneMatch(Field::required)) {
       return "write {} for the defaults, or any of its fields: " + list;
     }
-    return NearEntry.of(scalar.text()).map(e -> "write " + e).orElse("its fields are " + list);
+    return MalformedEntry.of(scalar.text()).map(e -> "write " + e).orElse("its fields are " + list);
   }
 
   List<String> fieldNames() {

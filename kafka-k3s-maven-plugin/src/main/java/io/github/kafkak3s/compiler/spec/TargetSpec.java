@@ -75,15 +75,15 @@ public final class TargetSpec extends Fields<TargetSpec> {
     }
   }
 
-  private static final class Counted extends Fields<Counted> {
-    private static final RecordType<Counted> SHAPE =
-        new RecordType<>("K3s node counts", Counted::new);
-    private static final Field<Counted, Integer> SERVERS =
+  private static final class NodeCounts extends Fields<NodeCounts> {
+    private static final RecordType<NodeCounts> SHAPE =
+        new RecordType<>("K3s node counts", NodeCounts::new);
+    private static final Field<NodeCounts, Integer> SERVERS =
         SHAPE.optional("servers", Types.integer(0, 1000), 0, "0", "The number of K3s servers.");
-    private static final Field<Counted, Integer> AGENTS =
+    private static final Field<NodeCounts, Integer> AGENTS =
         SHAPE.optional("agents", Types.integer(0, 1000), 0, "0", "The number of K3s agents.");
 
-    private Counted(Values values) {
+    private NodeCounts(Values values) {
       super(values);
     }
   }
@@ -92,10 +92,10 @@ public final class TargetSpec extends Fields<TargetSpec> {
     @Override
     public Optional<Nodes> read(YamlNode node, Findings findings) {
       if (node instanceof YamlMap) {
-        return Counted.SHAPE
+        return NodeCounts.SHAPE
             .read(node, findings)
             .map(counted -> new Nodes(
-                counted.value(Counted.SERVERS), counted.value(Counted.AGENTS), List.of()));
+                counted.value(NodeCounts.SERVERS), counted.value(NodeCounts.AGENTS), List.of()));
       }
       if (node instanceof YamlList) {
         return listed.read(node, findings).map(list -> new Nodes(0, 0, list));
@@ -105,7 +105,7 @@ public final class TargetSpec extends Fields<TargetSpec> {
 
     @Override
     public Map<String, Object> schema(boolean partial) {
-      return Map.of("anyOf", List.of(Counted.SHAPE.schema(partial), listed.schema(partial)));
+      return Map.of("anyOf", List.of(NodeCounts.SHAPE.schema(partial), listed.schema(partial)));
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class TargetSpec extends Fields<TargetSpec> {
     @Override
     public Map<String, RecordType<?>> nestedSections() {
       Map<String, RecordType<?>> shapes = new LinkedHashMap<>();
-      shapes.put("", Counted.SHAPE);
+      shapes.put("", NodeCounts.SHAPE);
       shapes.put("[]", K3sNode.SHAPE);
       return shapes;
     }

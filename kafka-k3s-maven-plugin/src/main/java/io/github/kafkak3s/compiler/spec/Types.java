@@ -9,7 +9,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.diagnostics.Rule;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.yaml.Json;
-import io.github.kafkak3s.core.yaml.NearEntry;
+import io.github.kafkak3s.core.yaml.MalformedEntry;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
@@ -36,8 +36,8 @@ final class Types {
   }
 
   /** A string that fully matches a pattern. */
-  static ValueType<String> text(String words, String pattern) {
-    return text(words, "", pattern);
+  static ValueType<String> text(String typeDescription, String pattern) {
+    return text(typeDescription, "", pattern);
   }
 
   /** A string that fully matches a pattern, listed as a named type on the reference page. */
@@ -52,13 +52,13 @@ final class Types {
 
   /** Reports a scalar that the field does not accept, and returns empty. */
   static <T> Optional<T> reportInvalid(
-      YamlScalar scalar, String words, String help, Rule rule, Findings findings) {
+      YamlScalar scalar, String typeDescription, String help, Rule rule, Findings findings) {
     boolean isPlaceholder =
         scalar.text().matches("(?s).*\\$(?:\\{[^}]*\\}|[A-Za-z_]\\w*).*|@[A-Za-z][A-Za-z0-9._-]*@");
     findings.add(
         rule,
         scalar.place(),
-        "\"%s\" is not %s".formatted(Texts.shortenForDisplay(scalar.text()), words),
+        "\"%s\" is not %s".formatted(Texts.shortenForDisplay(scalar.text()), typeDescription),
         isPlaceholder
             ? "write the value itself: variables are not expanded here. Use environments "
                 + "for what differs between clusters"
@@ -169,9 +169,9 @@ final class Types {
   }
 
   /** One of the given strings, returned unchanged. */
-  static ValueType<String> oneOf(String... words) {
+  static ValueType<String> oneOf(String... allowedValues) {
     Map<String, String> meanings = new LinkedHashMap<>();
-    for (String word : words) {
+    for (String word : allowedValues) {
       meanings.put(word, word);
     }
     return choice(meanings);
@@ -180,8 +180,8 @@ final class Types {
   /**
    * One of the map's keys, parsed to the corresponding value. Messages list the keys in map order.
    */
-  static <T> ValueType<T> choice(Map<String, T> words) {
-    return new Choice<>(words, List.copyOf(words.keySet()), false);
+  static <T> ValueType<T> choice(Map<String, T> valuesByName) {
+    return new Choice<>(valuesByName, List.copyOf(valuesByName.keySet()), false);
   }
 
   private record Choice<T>(Map<String, T> meanings, List<String> choices, boolean plainOnly)
@@ -411,18 +411,21 @@ final class Types {
   }
 
   /** Reports a node of the wrong YAML type, and returns empty. */
-  static <T> Optional<T> reportWrongType(YamlNode node, String words, Findings findings) {
+  static <T> Optional<T> reportWrongType(YamlNode node, String typeDescription, Findings findings) {
     String help = node instanceof YamlScalar scalar
-        ? NearEntry.of(scalar.text()).map(entry -> "write " + entry).orElse("")
+        ? MalformedEntry.of(scalar.text()).map(entry -> "write " + entry).orElse("")
         : "";
-    return reportWrongType(node, words, help, findings);
+    return reportWrongType(node, typeDescription, help, findings);
   }
 
   /** Reports a node of the wrong YAML type with the given help text, and returns empty. */
   static <T> Optional<T> reportWrongType(
-      YamlNode node, String words, String help, Findings findings) {
+      YamlNode node, String typeDescription, String help, Findings findings) {
     findings.add(
-        WRONG_TYPE, node.place(), "this must be %s, not %s".formatted(words, node.kind()), help);
+        WRONG_TYPE,
+        node.place(),
+        "this must be %s, not %s".formatted(typeDescription, node.kind()),
+        help);
     return Optional.empty();
   }
 

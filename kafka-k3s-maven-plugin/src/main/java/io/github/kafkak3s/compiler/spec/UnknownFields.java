@@ -7,7 +7,7 @@ import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
 import io.github.kafkak3s.core.yaml.JsonPointer;
-import io.github.kafkak3s.core.yaml.NearEntry;
+import io.github.kafkak3s.core.yaml.MalformedEntry;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
    * Maps field names from Strimzi, the Bitnami chart and Kubernetes to their kafka.yaml
    * equivalents.
    */
-  private static final Map<String, String> OTHER_NAMES = Map.of(
+  private static final Map<String, String> FIELD_EQUIVALENTS = Map.of(
       "replicas", "replicationFactor",
       "replicaCount", "replicas",
       "persistence", "storage",
@@ -74,7 +74,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
       if (help.isEmpty()) {
         Optional<String> field = findEquivalentField(name).or(() -> NearestName.of(name, names));
         field.ifPresent(meant::add);
-        help = field.map(near -> NearEntry.of(name)
+        help = field.map(near -> MalformedEntry.of(name)
             .map(written -> "write " + written)
             .orElse("did you mean \"" + near + "\"?"));
       }
@@ -108,7 +108,7 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
   }
 
   private Optional<String> findEquivalentField(String name) {
-    return Optional.ofNullable(OTHER_NAMES.get(name)).filter(names::contains);
+    return Optional.ofNullable(FIELD_EQUIVALENTS.get(name)).filter(names::contains);
   }
 
   /** Returns a hint for a valid field that is in the wrong section. */
@@ -181,8 +181,8 @@ record UnknownFields(RecordType<?> shape, YamlMap map, List<String> names) {
         : Optional.empty();
   }
 
-  private static Optional<String> fieldLocationHint(String where, String name) {
-    return Optional.of("%s has a field \"%s\"".formatted(where, name));
+  private static Optional<String> fieldLocationHint(String section, String name) {
+    return Optional.of("%s has a field \"%s\"".formatted(section, name));
   }
 
   /**

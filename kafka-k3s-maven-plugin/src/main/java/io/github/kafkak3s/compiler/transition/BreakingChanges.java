@@ -90,12 +90,12 @@ final class BreakingChanges {
   }
 
   /** Adds a manual step that has no single command to run. */
-  void addStep(Rule rule, String what) {
-    addStep(rule, what, "");
+  void addStep(Rule rule, String instruction) {
+    addStep(rule, instruction, "");
   }
 
-  void addStep(Rule rule, String what, String command) {
-    addStep(new ManualStep(rule, what, command, false));
+  void addStep(Rule rule, String instruction, String command) {
+    addStep(new ManualStep(rule, instruction, command, false));
   }
 
   /**

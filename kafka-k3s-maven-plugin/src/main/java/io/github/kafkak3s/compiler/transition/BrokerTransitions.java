@@ -22,7 +22,7 @@ import java.util.Set;
 
 /** Checks how a change affects the data and availability of running brokers. */
 record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges breaking) {
-  private static final int MAX_NAMED = 4;
+  private static final int MAX_LISTED_NAMES = 4;
 
   void compare() {
     compareDigests();
@@ -177,8 +177,8 @@ record BrokerTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
 
   /** Joins names for a message, truncating long lists. */
   static String joinAbbreviated(List<String> names) {
-    return names.size() <= MAX_NAMED
+    return names.size() <= MAX_LISTED_NAMES
         ? String.join(", ", names)
-        : String.join(", ", names.subList(0, MAX_NAMED - 1)) + ", …";
+        : String.join(", ", names.subList(0, MAX_LISTED_NAMES - 1)) + ", …";
   }
 }

@@ -225,7 +225,7 @@ final class ClusterFacts {
         .map(tools -> before.release().isEmpty()
             ? tools
             : tools.compatibleWith(before.release().get()))
-        .orElse(ToolCommands.OF_DOCS);
+        .orElse(ToolCommands.DOCS_EXAMPLE);
   }
 
   /** Returns the Kafka release, if it can be derived from the image. */
@@ -253,9 +253,9 @@ final class ClusterFacts {
         .findFirst();
   }
 
-  /** Returns the value of an explicitly set property, or {@code otherwise} if it is not set. */
-  String explicitSetting(String option, String otherwise) {
-    return explicitSetting(option).map(Fact::text).orElse(otherwise);
+  /** Returns the value of an explicitly set property, or {@code fallback} if it is not set. */
+  String explicitSetting(String option, String fallback) {
+    return explicitSetting(option).map(Fact::text).orElse(fallback);
   }
 
   /** Returns a property's default in this Kafka release, or an empty string if it has none. */
@@ -284,7 +284,7 @@ final class ClusterFacts {
    * Returns the lines of the provisioner's desired state. Each key is the kind and name that start
    * a line, such as {@code topic orders.placed}, and each value is the remainder of that line.
    */
-  Map<String, Fact> provisioned() {
+  Map<String, Fact> desiredState() {
     return provisioned;
   }
 

@@ -36,7 +36,7 @@ public final class CommittedBundles {
   private final boolean isRenewed;
 
   /** The result of reading a file or directory: its text, if any, and any errors. */
-  private record Source(Optional<String> text, List<Finding> faults) {}
+  private record Source(Optional<String> text, List<Finding> errors) {}
 
   private CommittedBundles(
       Path output,
@@ -67,11 +67,11 @@ public final class CommittedBundles {
    * Returns the bundles of another commit.
    *
    * @param name the display name of that commit's output directory
-   * @param others the files that differ from the disk, by path such as {@code kafka/x.yaml}; an
-   *     empty value means that the commit lacks the file
+   * @param changedFiles the files that differ from the disk, by path such as {@code kafka/x.yaml};
+   *     an empty value means that the commit lacks the file
    */
-  public CommittedBundles withFiles(String name, Map<String, Optional<String>> others) {
-    Map<String, Optional<String>> ofBundles = new TreeMap<>(others);
+  public CommittedBundles withFiles(String name, Map<String, Optional<String>> changedFiles) {
+    Map<String, Optional<String>> ofBundles = new TreeMap<>(changedFiles);
     ofBundles.keySet().removeIf(file -> file.split("/", -1).length != 2);
     return new CommittedBundles(
         output, name, ofBundles, accepted, new ConcurrentHashMap<>(), isRenewed);
@@ -103,12 +103,13 @@ public final class CommittedBundles {
    * Returns the rule ids of a bundle's accepted breaking changes, both committed and newly
    * accepted; see {@link AcceptedChanges}.
    *
-   * @param former the directory in which the bundle is currently committed
+   * @param formerDirectory the directory in which the bundle is currently committed
    */
-  public String accepted(String directory, String former) {
+  public String accepted(String directory, String formerDirectory) {
     String before = "";
-    for (String file : listFileNames(former, file -> file.endsWith("-statefulset.yaml"))) {
-      String each = readGeneratedFile(former, file).map(AcceptedChanges::read).orElse("");
+    for (String file : listFileNames(formerDirectory, file -> file.endsWith("-statefulset.yaml"))) {
+      String each =
+          readGeneratedFile(formerDirectory, file).map(AcceptedChanges::read).orElse("");
       before = each.length() > before.length() ? each : before;
     }
     return AcceptedChanges.join(before, accepted.getOrDefault(directory, ""));
@@ -118,9 +119,9 @@ public final class CommittedBundles {
    * Returns the sorted bundle directories that kafka.yaml no longer produces. If a cluster or
    * environment was renamed, its old directory is in this list.
    *
-   * @param present the directories that kafka.yaml produces now
+   * @param currentDirectories the directories that kafka.yaml produces now
    */
-  public List<String> obsoleteDirectories(Set<String> present) {
+  public List<String> obsoleteDirectories(Set<String> currentDirectories) {
     Set<String> names = new TreeSet<>();
     others.forEach((file, text) -> {
       if (text.isPresent()) {
@@ -139,7 +140,7 @@ public final class CommittedBundles {
         return List.of();
       }
     }
-    names.removeAll(present);
+    names.removeAll(currentDirectories);
     return List.copyOf(names);
   }
 
@@ -172,9 +173,9 @@ public final class CommittedBundles {
   }
 
   /** Returns the text of a generated file, given its display name. */
-  public Optional<String> readByDisplayName(String shown) {
-    return shown.startsWith(name + "/")
-        ? readCached(shown.substring(name.length() + 1)).text()
+  public Optional<String> readByDisplayName(String displayName) {
+    return displayName.startsWith(name + "/")
+        ? readCached(displayName.substring(name.length() + 1)).text()
         : Optional.empty();
   }
 
@@ -183,11 +184,11 @@ public final class CommittedBundles {
     Map<String, String> files = new TreeMap<>();
     for (String file : listFileNames(directory, file -> true)) {
       Source source = readCached(directory + "/" + file);
-      source.faults().forEach(findings::add);
+      source.errors().forEach(findings::add);
       source.text().ifPresent(text -> files.put(file, text));
     }
     Optional.ofNullable(sources.get(directory))
-        .ifPresent(unreadable -> unreadable.faults().forEach(findings::add));
+        .ifPresent(unreadable -> unreadable.errors().forEach(findings::add));
     return files;
   }
 

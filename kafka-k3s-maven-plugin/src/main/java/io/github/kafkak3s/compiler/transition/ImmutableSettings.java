@@ -61,7 +61,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  private void compareMinIsr(int kept) {
+  private void compareMinIsr(int retainedMinIsr) {
     String now = settingValue(after, MIN_ISR);
     String command = buildToolCommand(
         "kafka-configs",
@@ -73,7 +73,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
       breaking.addStep(
           MIN_ISR_CHANGE_IGNORED,
           "last, once every topic has its new replicas, set %s, which stays %s until then: earlier, writes would wait for the copying"
-              .formatted(MIN_ISR, kept),
+              .formatted(MIN_ISR, retainedMinIsr),
           command);
       return;
     }
@@ -81,8 +81,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
         MIN_ISR_CHANGE_IGNORED,
         before.explicitSetting(MIN_ISR).orElseThrow().place(),
         "%s changes from %s to %s only in the files: a cluster formed by Kafka 4.1 or"
-                .formatted(MIN_ISR, kept, now)
-            + " later has it in its metadata, and keeps " + kept,
+                .formatted(MIN_ISR, retainedMinIsr, now)
+            + " later has it in its metadata, and keeps " + retainedMinIsr,
         "set it in the running cluster first: " + command);
   }
 
@@ -112,15 +112,16 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
    * Adds a manual step if a broker property changes that Kafka copies into an internal topic's
    * config only when it creates the topic.
    */
-  private void compareTopicOption(String option, String topic, String written) {
-    if (isChanged(option) && !isProvisioned(topic, written)) {
+  private void compareTopicOption(String option, String topic, String topicProperty) {
+    if (isChanged(option) && !isProvisioned(topic, topicProperty)) {
       breaking.addStep(
           NOT_RETROACTIVE,
-          "set %s of %s, which keeps %s".formatted(written, topic, settingValue(before, option)),
+          "set %s of %s, which keeps %s"
+              .formatted(topicProperty, topic, settingValue(before, option)),
           buildToolCommand(
               "kafka-configs",
               "--alter --entity-type topics --entity-name %s --add-config %s=%s"
-                  .formatted(topic, written, settingValue(after, option))));
+                  .formatted(topic, topicProperty, settingValue(after, option))));
     }
   }
 
@@ -138,8 +139,8 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
             .map(Threshold.ELIGIBLE_LEADERS::isInMetadataVersion)
             .orElse(true);
     boolean isKept = isChanged(MIN_ISR)
-        && !after.provisioned().containsKey(provisioned)
-        && (isFormed || before.provisioned().containsKey(provisioned));
+        && !after.desiredState().containsKey(provisioned)
+        && (isFormed || before.desiredState().containsKey(provisioned));
     int kept = Digits.parseOrMinusOne(settingValue(before, MIN_ISR), 4);
     return isKept && kept >= 0 ? Optional.of(kept) : Optional.empty();
   }
@@ -159,7 +160,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
    * scale-up.
    */
   private boolean isProvisioned(String topic, String option) {
-    Fact options = after.provisioned().get("replicate " + topic);
+    Fact options = after.desiredState().get("replicate " + topic);
     return options != null && options.text().contains(option + "=");
   }
 
@@ -208,7 +209,7 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
       return;
     }
     int order = MetadataVersions.compare(now.get(), was.get());
-    if (order > 0 && !after.provisioned().containsKey("feature metadata.version")) {
+    if (order > 0 && !after.desiredState().containsKey("feature metadata.version")) {
       breaking.addStep(
           NOT_RETROACTIVE,
           ("once every pod runs Kafka %s, raise the metadata version, which stays %s until"

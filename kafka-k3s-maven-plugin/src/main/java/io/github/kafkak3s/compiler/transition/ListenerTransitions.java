@@ -4,7 +4,7 @@ import static io.github.kafkak3s.core.diagnostics.TransitionRules.LISTENER_MOVED
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.SECRET_NEEDED;
 import static io.github.kafkak3s.core.diagnostics.TransitionRules.TWO_PHASE_NEEDED;
 
-import io.github.kafkak3s.compiler.transition.NodeListeners.Opened;
+import io.github.kafkak3s.compiler.transition.NodeListeners.Endpoint;
 import io.github.kafkak3s.core.kafka.Role;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import java.util.ArrayList;
@@ -49,11 +49,12 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
   private boolean reportIfUnreachable(Role role, NodeListeners was, NodeListeners now) {
     String old = was.listenerFor(role);
     String next = now.listenerFor(role);
-    boolean isKnown = was.open().containsKey(old) && now.open().containsKey(next);
+    boolean isKnown =
+        was.listenersByName().containsKey(old) && now.listenersByName().containsKey(next);
     if (!isKnown || now.hasSameListener(old, was) && was.hasSameListener(next, now)) {
       return false;
     }
-    boolean isToTls = now.open().get(next).protocol().isEncrypted();
+    boolean isToTls = now.listenersByName().get(next).protocol().isEncrypted();
     String step = isToTls == was.hasSameListener(next, now) ? "open" : "used";
     breaking.add(
         TWO_PHASE_NEEDED,
@@ -63,7 +64,7 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
                 role == Role.BROKER ? "inter-broker" : "controller",
                 was.describeListener(old),
                 now.describeListener(next)),
-        isToTls == was.open().get(old).protocol().isEncrypted()
+        isToTls == was.listenersByName().get(old).protocol().isEncrypted()
             ? "restore name and port of " + old
             : "set plaintext: %s under tls for this step, and take the next one once every pod has restarted"
                 .formatted(step));
@@ -74,16 +75,16 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
     NodeListeners was = NodeListeners.of(node);
     List<String> gone = new ArrayList<>();
     List<String> kept = new ArrayList<>();
-    was.open().forEach((name, listener) -> {
+    was.listenersByName().forEach((name, listener) -> {
       if (before.isForClients(node, listener.port())) {
         (now.hasSameListener(name, was) ? kept : gone).add(name);
       }
     });
     if (!gone.isEmpty()) {
       String first = gone.get(0);
-      String known = was.open().get(first).external();
-      Optional<String> next = Optional.ofNullable(now.open().get(first))
-          .map(Opened::external)
+      String known = was.listenersByName().get(first).external();
+      Optional<String> next = Optional.ofNullable(now.listenersByName().get(first))
+          .map(Endpoint::external)
           .filter(to -> !to.equals(known));
       breaking.add(
           LISTENER_MOVED,
@@ -96,7 +97,8 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
                   .orElse(" is removed or changes: its clients cannot connect to brokers that"
                       + " have restarted"),
           kept.stream()
-              .filter(name -> was.open().get(name).external().isEmpty() == known.isEmpty())
+              .filter(
+                  name -> was.listenersByName().get(name).external().isEmpty() == known.isEmpty())
               .findFirst()
               .map(name -> "move the clients to " + was.describeListener(name) + " first")
               .orElseGet(() -> helpForKeepingListener(first, was, now)));
@@ -109,10 +111,11 @@ record ListenerTransitions(ClusterFacts before, ClusterFacts after, BreakingChan
    * default client listener by accident, because declaring any client listener replaces it.
    */
   private static String helpForKeepingListener(String name, NodeListeners was, NodeListeners now) {
-    Opened gone = was.open().get(name);
-    boolean isReplaced = !now.open().containsKey(name)
+    Endpoint gone = was.listenersByName().get(name);
+    boolean isReplaced = !now.listenersByName().containsKey(name)
         && gone.external().isEmpty()
-        && now.open().values().stream().anyMatch(each -> each.protocol().equals(gone.protocol()));
+        && now.listenersByName().values().stream()
+            .anyMatch(each -> each.protocol().equals(gone.protocol()));
     return isReplaced
         ? "to keep it, add this below listeners: %s: {port: %s, for: clients}"
             .formatted(name, gone.port())

@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 /**
  * The listeners of a Kafka node, as seen by its clients.
  *
- * @param open the listeners by name
- * @param certified the names of the listeners that have their own certificate
+ * @param listenersByName the listeners by name
+ * @param namesWithOwnCertificate the names of the listeners that have their own certificate
  * @param interBroker the name of the inter-broker listener; may be empty
  * @param controller the name of the controller listener; may be empty
  * @param place the source location of the node's config
  */
 record NodeListeners(
-    Map<String, Opened> open,
-    Set<String> certified,
+    Map<String, Endpoint> listenersByName,
+    Set<String> namesWithOwnCertificate,
     String interBroker,
     String controller,
     Place place) {
@@ -38,7 +38,8 @@ record NodeListeners(
    * @param external the external bootstrap address, such as {@code k3s.lan:31090}; empty for an
    *     internal listener
    */
-  record Opened(int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
+  record Endpoint(
+      int port, SecurityProtocol protocol, boolean requiresCertificate, String external) {
     @Override
     public String toString() {
       return "%s%s on port %s%s"
@@ -56,17 +57,18 @@ record NodeListeners(
         .filter(listener -> listener.name().equals(interBroker))
         .findFirst()
         .flatMap(NodeListener::advertised);
-    Map<String, Opened> open = new LinkedHashMap<>();
+    Map<String, Endpoint> open = new LinkedHashMap<>();
     for (NodeListener listener : node.listeners()) {
       open.put(
           listener.name(),
-          new Opened(
+          new Endpoint(
               listener.bind().port(),
               listener.protocol().orElse(SecurityProtocol.PLAINTEXT),
               listener.needsCertificate(),
               listener
                   .advertised()
-                  .flatMap(address -> internal.map(own -> external(address, own, node)))
+                  .flatMap(
+                      address -> internal.map(own -> externalBootstrapAddress(address, own, node)))
                   .orElse("")));
     }
     return new NodeListeners(
@@ -88,20 +90,22 @@ record NodeListeners(
    * Derives the external bootstrap address from a broker's advertised address by removing its pod
    * name prefix or port offset.
    */
-  private static String external(ListenerAddress told, ListenerAddress own, KafkaNode node) {
-    if (told.host().equals(own.host())) {
+  private static String externalBootstrapAddress(
+      ListenerAddress advertisedAddress, ListenerAddress internalAddress, KafkaNode node) {
+    if (advertisedAddress.host().equals(internalAddress.host())) {
       return "";
     }
     String pod = node.podName() + ".";
-    return told.host().startsWith(pod)
-        ? told.host().substring(pod.length()) + ":" + told.port()
-        : told.host() + ":" + (told.port() - 1 - node.nodeId().orElse(0));
+    return advertisedAddress.host().startsWith(pod)
+        ? advertisedAddress.host().substring(pod.length()) + ":" + advertisedAddress.port()
+        : advertisedAddress.host() + ":"
+            + (advertisedAddress.port() - 1 - node.nodeId().orElse(0));
   }
 
   /** Returns the external host names that the nodes' certificate must contain. */
   Set<String> externalNames() {
-    return open.entrySet().stream()
-        .filter(listener -> !certified.contains(listener.getKey()))
+    return listenersByName.entrySet().stream()
+        .filter(listener -> !namesWithOwnCertificate.contains(listener.getKey()))
         .map(Map.Entry::getValue)
         .filter(each -> each.protocol().isEncrypted() && !each.external().isEmpty())
         .map(listener -> listener.external().substring(0, listener.external().lastIndexOf(':')))
@@ -115,11 +119,11 @@ record NodeListeners(
 
   /** Returns whether the named listener is identical on both nodes. */
   boolean hasSameListener(String name, NodeListeners other) {
-    return Objects.equals(other.open.get(name), open.get(name));
+    return Objects.equals(other.listenersByName.get(name), listenersByName.get(name));
   }
 
   /** Describes a listener for a message. */
   String describeListener(String name) {
-    return "%s (%s)".formatted(name, open.get(name));
+    return "%s (%s)".formatted(name, listenersByName.get(name));
   }
 }

@@ -174,11 +174,11 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
     }
   }
 
-  private String removeControllersCommand(Collection<KafkaNode> gone) {
+  private String removeControllersCommand(Collection<KafkaNode> removedControllers) {
     ToolCommands commands = ClusterFacts.toolCommandsFor(before, after);
     return "for id in %s; do %s $(%s | awk \"\\$1 == $id {print \\$2}\"); done"
         .formatted(
-            gone.stream()
+            removedControllers.stream()
                 .flatMap(node -> node.nodeId().stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining(" ")),
@@ -199,9 +199,9 @@ record QuorumTransitions(ClusterFacts before, ClusterFacts after, BreakingChange
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static String describeVoterChanges(Set<String> added, Set<String> gone) {
+  private static String describeVoterChanges(Set<String> added, Set<String> removed) {
     String plus = added.isEmpty() ? "" : "added " + String.join(", ", added);
-    String minus = gone.isEmpty() ? "" : "removed " + String.join(", ", gone);
+    String minus = removed.isEmpty() ? "" : "removed " + String.join(", ", removed);
     return plus + (plus.isEmpty() || minus.isEmpty() ? "" : "; ") + minus;
   }
 }

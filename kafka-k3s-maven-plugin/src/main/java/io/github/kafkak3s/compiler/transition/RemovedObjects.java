@@ -20,7 +20,7 @@ final class RemovedObjects {
    * Kinds that are never suggested for deletion, because that would also delete records or
    * third-party objects.
    */
-  private static final Set<String> KEPT =
+  private static final Set<String> PROTECTED_KINDS =
       Set.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim");
 
   private static final String POLICY = "ValidatingAdmissionPolicy";
@@ -57,7 +57,9 @@ final class RemovedObjects {
       }
       boolean isNeeded =
           SecretSource.of(object).stream().anyMatch(secret -> needed.contains(secret.name()));
-      if (!isNeeded && !KEPT.contains(object.kind()) && !object.kind().startsWith(POLICY)) {
+      if (!isNeeded
+          && !PROTECTED_KINDS.contains(object.kind())
+          && !object.kind().startsWith(POLICY)) {
         byNamespace
             .computeIfAbsent(object.namespace(), any -> new TreeSet<>())
             .add(object.kind().toLowerCase(Locale.ROOT) + "/" + object.name());

@@ -17,7 +17,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
   private static final String BYTES = "log.retention.bytes";
 
   /** The retention time properties, in order of precedence. */
-  private static final List<String> TIMES =
+  private static final List<String> TIME_PROPERTIES =
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
 
   /** The unit of each retention time property, in milliseconds. */
@@ -63,7 +63,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
    * property set in the new bundle.
    */
   private String chooseRetentionProperty(long was, long now) {
-    String written = TIMES.stream()
+    String written = TIME_PROPERTIES.stream()
         .filter(option -> after.explicitSetting(option).isPresent())
         .findFirst()
         .orElse("log.retention.hours");
@@ -90,7 +90,7 @@ record RetentionChange(ClusterFacts before, ClusterFacts after, BreakingChanges 
   }
 
   private static long retentionMillisOf(ClusterFacts facts) {
-    for (String option : TIMES) {
+    for (String option : TIME_PROPERTIES) {
       if (facts.explicitSetting(option).isPresent() || !facts.defaultOf(option).isEmpty()) {
         // Treat numbers with more than 12 digits as unlimited, because they could overflow when
         // converted to milliseconds.

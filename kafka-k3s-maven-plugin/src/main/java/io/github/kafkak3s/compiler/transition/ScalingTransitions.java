@@ -85,7 +85,7 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
   void announceMoves() {
     List<String> added = podsWithNewDesiredStateLine("added");
     List<String> drained = podsWithNewDesiredStateLine("drain");
-    if (after.provisioned().containsKey("replicate *")
+    if (after.desiredState().containsKey("replicate *")
         && !before.nodes().keySet().containsAll(after.nodes().keySet())) {
       addWaitStep(
           "the running cluster grows: first the new pods join it, then they get their share of"
@@ -116,6 +116,6 @@ record ScalingTransitions(ClusterFacts before, ClusterFacts after, BreakingChang
   private static boolean hasDesiredStateLine(ClusterFacts facts, String kind, String pod) {
     KafkaNode node = facts.nodes().get(pod);
     return node != null
-        && node.nodeId().stream().anyMatch(id -> facts.provisioned().containsKey(kind + " " + id));
+        && node.nodeId().stream().anyMatch(id -> facts.desiredState().containsKey(kind + " " + id));
   }
 }

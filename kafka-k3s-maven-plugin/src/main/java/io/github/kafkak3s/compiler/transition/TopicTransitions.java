@@ -30,8 +30,8 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
 
   void compare() {
     List<String> reordered = new ArrayList<>();
-    before.provisioned().forEach((key, was) -> {
-      Fact now = after.provisioned().get(key);
+    before.desiredState().forEach((key, was) -> {
+      Fact now = after.desiredState().get(key);
       if (key.startsWith(TOPIC) && now != null && !isAbsent(was) && !isAbsent(now)) {
         compare(key.substring(TOPIC.length()), was, now, reordered);
       }
@@ -53,8 +53,8 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
    */
   private void reportUndeclared(String kind, Rule rule, String consequence) {
     Map<String, Fact> dropped = new TreeMap<>();
-    before.provisioned().forEach((key, was) -> {
-      if (key.startsWith(kind) && !isAbsent(was) && !after.provisioned().containsKey(key)) {
+    before.desiredState().forEach((key, was) -> {
+      if (key.startsWith(kind) && !isAbsent(was) && !after.desiredState().containsKey(key)) {
         dropped.put(key.substring(kind.length()), was);
       }
     });
@@ -117,15 +117,15 @@ record TopicTransitions(ClusterFacts before, ClusterFacts after, BreakingChanges
    * that warns about record order.
    */
   private Optional<String> checkPartitionIncrease(
-      String name, int partitions, int more, Fact was, Fact now) {
+      String name, int partitions, int newPartitions, Fact was, Fact now) {
     if (!isCompacted(was, before) && !isCompacted(now, after)) {
-      return Optional.of("%s (%s to %s)".formatted(name, partitions, more));
+      return Optional.of("%s (%s to %s)".formatted(name, partitions, newPartitions));
     }
     breaking.add(
         PARTITIONS_INCREASED,
         was.place(),
         "partitions of %s increase from %s to %s: the topic is compacted, and the last value of a key stays in its old partition forever, while newer values go elsewhere"
-            .formatted(name, partitions, more),
+            .formatted(name, partitions, newPartitions),
         "restore partitions: %s, or declare a topic with another name and copy the records"
             .formatted(partitions));
     return Optional.empty();

@@ -98,17 +98,17 @@ public final class Transitions {
   }
 
   /** Compares one bundle, and returns whether its cluster was already committed. */
-  private boolean compare(Bundle bundle, Set<String> present) {
+  private boolean compare(Bundle bundle, Set<String> currentDirectories) {
     String name = committed.name(bundle.directory());
     Map<String, String> files = committed.readGeneratedFiles(bundle.directory(), findings);
     if (files.isEmpty()) {
-      List<String> former = committed.obsoleteDirectories(present);
+      List<String> former = committed.obsoleteDirectories(currentDirectories);
       if (former.isEmpty() && !mentionsSecrets(bundle)) {
         return false;
       }
       ClusterFacts after = ClusterFacts.of(bundle.files(), name, catalogues, findings);
-      boolean isOnlyOne =
-          present.size() == 1 && after.namespacedClusterName().endsWith("/" + bundle.directory());
+      boolean isOnlyOne = currentDirectories.size() == 1
+          && after.namespacedClusterName().endsWith("/" + bundle.directory());
       boolean hasMoved = compareWithFormer(former, after, isOnlyOne);
       if (!hasMoved) {
         addCreateSecretsSteps("", Set.of(), after);
@@ -140,9 +140,9 @@ public final class Transitions {
    *     whose rolling update would otherwise stall, and empty for a new cluster, whose namespace
    *     does not exist yet
    */
-  private void addCreateSecretsSteps(String when, Set<String> known, ClusterFacts after) {
+  private void addCreateSecretsSteps(String when, Set<String> existingSecrets, ClusterFacts after) {
     Set<String> secrets = new TreeSet<>(after.missingSecretNames());
-    secrets.removeAll(known);
+    secrets.removeAll(existingSecrets);
     // Listener certificates get their own steps, because they are issued externally and the secrets
     // goal does not write them.
     Set<String> issued = after.listenerCertificates();
@@ -162,7 +162,7 @@ public final class Transitions {
           "%screate the Secrets that the pods need, unless they exist: %s"
               .formatted(when, String.join(", ", secrets)),
           "mvn kafka-k3s:secrets" + breaking.environmentOption(),
-          !known.isEmpty()));
+          !existingSecrets.isEmpty()));
     }
   }
 
@@ -211,9 +211,9 @@ public final class Transitions {
   }
 
   /** Returns the instruction to move the public CA certificate, if the old directory has one. */
-  private String moveCaCertificateInstruction(String former, ClusterFacts after) {
+  private String moveCaCertificateInstruction(String formerDirectory, ClusterFacts after) {
     String name = after.namespacedClusterName().replaceFirst(".*/", "") + "-ca.crt";
-    return committed.hasFile(former, name) ? "move " + name + " here, " : "";
+    return committed.hasFile(formerDirectory, name) ? "move " + name + " here, " : "";
   }
 
   /** Compares two versions of a bundle, and returns whether they describe the same cluster. */
@@ -279,8 +279,8 @@ public final class Transitions {
    * prune. Such a Job may exist as long as any StatefulSet has a defaults version below 4.
    */
   private void compareJobs(ClusterFacts before, ClusterFacts after) {
-    boolean isChanged = !before.provisioned().isEmpty()
-        && !withoutLocations(before.provisioned()).equals(withoutLocations(after.provisioned()));
+    boolean isChanged = !before.desiredState().isEmpty()
+        && !withoutLocations(before.desiredState()).equals(withoutLocations(after.desiredState()));
     boolean mayHaveJob = Stream.of(before, after)
             .flatMap(side -> side.objects().values().stream())
             .noneMatch(object -> object.is("Job"))

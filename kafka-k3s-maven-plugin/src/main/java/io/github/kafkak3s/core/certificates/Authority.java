@@ -134,8 +134,8 @@ public final class Authority {
   }
 
   /** Returns a copy that issues certificates with the given lifetime. */
-  public Authority withLifetime(Duration certificates) {
-    return new Authority(kind, key, certificate, certificates);
+  public Authority withLifetime(Duration certificateLifetime) {
+    return new Authority(kind, key, certificate, certificateLifetime);
   }
 
   /** Creates an unrelated CA with the same name and key type, to test that it is not trusted. */

@@ -36,7 +36,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
    */
   private static final String ENCRYPTION = "PBEWithSHA1AndDESede";
 
-  private static final int SALT = 8;
+  private static final int SALT_BYTES = 8;
   private static final int ITERATIONS = 10_000;
   private static final String PKCS12 = "PKCS12";
 
@@ -48,7 +48,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
   }
 
   private byte[] encryptKey(String password) throws GeneralSecurityException {
-    byte[] salt = new byte[SALT];
+    byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
     Cipher cipher = Cipher.getInstance(ENCRYPTION);
     cipher.init(

@@ -5,10 +5,11 @@ public final class Digits {
   private Digits() {}
 
   /**
-   * Parses a number of at most {@code most} digits, or returns -1 if the text is not such a number.
+   * Parses a number of at most {@code maxDigits} digits, or returns -1 if the text is not such a
+   * number.
    */
-  public static int parseOrMinusOne(String text, int most) {
-    return !text.isEmpty() && text.length() <= most && containsOnlyDigits(text)
+  public static int parseOrMinusOne(String text, int maxDigits) {
+    return !text.isEmpty() && text.length() <= maxDigits && containsOnlyDigits(text)
         ? Integer.parseInt(text)
         : -1;
   }

@@ -15,8 +15,8 @@ public record EnvironmentAdvice(String file, List<String> environments) {
   /** The instance for manifests that are not generated from a kafka.yaml. */
   public static final EnvironmentAdvice NONE = new EnvironmentAdvice("", List.of());
 
-  private static final String OWN = "/environments/";
-  private static final int MAX_NAMED = 4;
+  private static final String ENVIRONMENT_POINTER_PREFIX = "/environments/";
+  private static final int MAX_LISTED_NAMES = 4;
 
   public EnvironmentAdvice {
     environments = List.copyOf(environments);
@@ -24,7 +24,8 @@ public record EnvironmentAdvice(String file, List<String> environments) {
 
   /** Returns whether a finding is in a line shared by several environments. */
   public boolean isShared(Finding finding) {
-    return isInMultiEnvironmentFile(finding) && !finding.place().pointer().startsWith(OWN);
+    return isInMultiEnvironmentFile(finding)
+        && !finding.place().pointer().startsWith(ENVIRONMENT_POINTER_PREFIX);
   }
 
   /** Returns whether a finding points into a kafka.yaml that has several environments. */
@@ -76,7 +77,7 @@ public record EnvironmentAdvice(String file, List<String> environments) {
     if (count == 2 && names.size() == 2) {
       return names.get(0) + " and " + names.get(1);
     }
-    int named = Math.min(names.size(), MAX_NAMED);
+    int named = Math.min(names.size(), MAX_LISTED_NAMES);
     return String.join(", ", names.subList(0, named)) + (named < count ? ", …" : "");
   }
 }

@@ -95,10 +95,10 @@ public record Finding(
     return Texts.escapeInvisible(help);
   }
 
-  public Finding withSeverity(Severity other) {
+  public Finding withSeverity(Severity newSeverity) {
     return new Finding(
         rule,
-        other,
+        newSeverity,
         impact,
         place,
         message,
@@ -111,11 +111,11 @@ public record Finding(
         isInSharedLine);
   }
 
-  public Finding withImpact(Impact other) {
+  public Finding withImpact(Impact newImpact) {
     return new Finding(
         rule,
         severity,
-        other,
+        newImpact,
         place,
         message,
         consequence,
@@ -127,13 +127,13 @@ public record Finding(
         isInSharedLine);
   }
 
-  public Finding withMessage(String other) {
+  public Finding withMessage(String newMessage) {
     return new Finding(
         rule,
         severity,
         impact,
         place,
-        other,
+        newMessage,
         consequence,
         help,
         related,
@@ -144,30 +144,30 @@ public record Finding(
   }
 
   /** Returns a copy with the given location and related locations. */
-  public Finding withLocations(Place other, List<Related> others) {
+  public Finding withLocations(Place newPlace, List<Related> newRelated) {
     return new Finding(
         rule,
         severity,
         impact,
-        other,
+        newPlace,
         message,
         consequence,
         help,
-        others,
+        newRelated,
         cause,
         fix,
         identity,
         isInSharedLine);
   }
 
-  public Finding withConsequence(String other) {
+  public Finding withConsequence(String newConsequence) {
     return new Finding(
         rule,
         severity,
         impact,
         place,
         message,
-        other,
+        newConsequence,
         help,
         related,
         cause,
@@ -176,7 +176,7 @@ public record Finding(
         isInSharedLine);
   }
 
-  public Finding withHelp(String other) {
+  public Finding withHelp(String newHelp) {
     return new Finding(
         rule,
         severity,
@@ -184,7 +184,7 @@ public record Finding(
         place,
         message,
         consequence,
-        other,
+        newHelp,
         related,
         cause,
         fix,
@@ -242,7 +242,7 @@ public record Finding(
         true);
   }
 
-  public Finding withIdentity(Identity other) {
+  public Finding withIdentity(Identity newIdentity) {
     return new Finding(
         rule,
         severity,
@@ -254,7 +254,7 @@ public record Finding(
         related,
         cause,
         fix,
-        other,
+        newIdentity,
         isInSharedLine);
   }
 

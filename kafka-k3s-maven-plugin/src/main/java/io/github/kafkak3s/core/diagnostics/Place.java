@@ -16,9 +16,9 @@ public record Place(String file, int line, int column, String pointer)
   }
 
   /** Returns the location just after the given prefix of a file's content. */
-  public static Place afterPrefix(String file, String beginning) {
-    int line = 1 + (int) beginning.chars().filter(c -> c == '\n').count();
-    int column = 1 + beginning.codePointCount(beginning.lastIndexOf('\n') + 1, beginning.length());
+  public static Place afterPrefix(String file, String prefix) {
+    int line = 1 + (int) prefix.chars().filter(c -> c == '\n').count();
+    int column = 1 + prefix.codePointCount(prefix.lastIndexOf('\n') + 1, prefix.length());
     return new Place(file, line, column, "");
   }
 

@@ -21,8 +21,8 @@ public final class Resources {
    * Reads a text resource with LF line endings, so that a CRLF checkout does not affect generated
    * files.
    */
-  public static String readText(Class<?> beside, String name) {
-    return readText(readBytes(beside, name));
+  public static String readText(Class<?> owner, String name) {
+    return readText(readBytes(owner, name));
   }
 
   private static String readText(byte[] bytes) {
@@ -30,15 +30,15 @@ public final class Resources {
   }
 
   /** Reads all text resources in a directory such as {@code pages/}, by file name. */
-  static Map<String, String> readDirectory(Class<?> beside, String directory) {
-    String prefix = beside.getPackageName().replace('.', '/') + "/" + directory;
+  static Map<String, String> readDirectory(Class<?> owner, String directory) {
+    String prefix = owner.getPackageName().replace('.', '/') + "/" + directory;
     Map<String, String> texts = new TreeMap<>();
     try {
       File classes =
-          new File(beside.getProtectionDomain().getCodeSource().getLocation().toURI());
+          new File(owner.getProtectionDomain().getCodeSource().getLocation().toURI());
       if (classes.isDirectory()) {
         for (String name : new File(classes, prefix).list()) {
-          texts.put(name, readText(beside, directory + name));
+          texts.put(name, readText(owner, directory + name));
         }
         return texts;
       }
@@ -57,8 +57,8 @@ public final class Resources {
     }
   }
 
-  public static byte[] readBytes(Class<?> beside, String name) {
-    try (InputStream in = beside.getResourceAsStream(name)) {
+  public static byte[] readBytes(Class<?> owner, String name) {
+    try (InputStream in = owner.getResourceAsStream(name)) {
       return in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(name, e);

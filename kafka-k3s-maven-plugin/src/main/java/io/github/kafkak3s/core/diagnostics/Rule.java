@@ -35,8 +35,8 @@ public record Rule(
   }
 
   /** Returns a copy with the given default severity. */
-  Rule withSeverity(Severity other) {
-    return new Rule(id, slug, impact, other, summary, oldSlugs);
+  Rule withSeverity(Severity newSeverity) {
+    return new Rule(id, slug, impact, newSeverity, summary, oldSlugs);
   }
 
   /** Returns whether the name is this rule's id, slug or a previous slug. */

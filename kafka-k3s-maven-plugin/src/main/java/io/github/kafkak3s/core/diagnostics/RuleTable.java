@@ -42,17 +42,17 @@ public final class RuleTable {
    * @param maxSeverity the highest severity that the rule's findings can have
    * @param check the class under {@code lint.rules} that implements the rule; empty if the compiler
    *     or a goal reports it
-   * @param more the remaining front matter keys; flags have an empty value
+   * @param extraKeys the remaining front matter keys; flags have an empty value
    */
-  public record Row(Rule rule, Severity maxSeverity, String check, Map<String, String> more) {
+  public record Row(Rule rule, Severity maxSeverity, String check, Map<String, String> extraKeys) {
     /** Returns whether the rule is no longer reported under this id. */
     public boolean isRetired() {
-      return more.containsKey(RETIRED);
+      return extraKeys.containsKey(RETIRED);
     }
 
     /** Returns the replacement of a retired rule if it has one, otherwise this rule. */
     public Rule currentRule() {
-      String other = more.getOrDefault(RETIRED, "");
+      String other = extraKeys.getOrDefault(RETIRED, "");
       return other.isEmpty() ? rule : RuleTable.rule(other);
     }
   }
@@ -85,7 +85,7 @@ public final class RuleTable {
   /** Returns the ids of the retired rules that the given rule replaces. */
   public static List<String> predecessors(String id) {
     return rows().stream()
-        .filter(row -> id.equals(row.more().get(RETIRED)))
+        .filter(row -> id.equals(row.extraKeys().get(RETIRED)))
         .map(row -> row.rule().id())
         .toList();
   }

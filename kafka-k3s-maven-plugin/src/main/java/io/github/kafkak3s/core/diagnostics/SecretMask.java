@@ -5,14 +5,14 @@ import java.util.Locale;
 
 /** Masks possible secrets in source lines that are shown to the user. */
 public final class SecretMask {
-  private static final String HIDDEN = "***";
+  private static final String MASK = "***";
   private static final List<String> NAMES = List.of("""
       password passwd passphrase token credential secret apikey api_key api-key api.key accesskey \
       access_key access-key access.key privatekey private_key private-key private.key jaas user_ \
       """.split(" "));
 
   /** Base64 strings of at least this length are treated as key material. */
-  private static final int MAX_WORD_LENGTH = 64;
+  private static final int MIN_KEY_MATERIAL_LENGTH = 64;
 
   private SecretMask() {}
 
@@ -25,7 +25,7 @@ public final class SecretMask {
    */
   public static String mask(String line, String lineBefore, boolean isSecret) {
     if (line.contains("-----BEGIN") || looksLikeKeyMaterial(line.strip())) {
-      return leadingWhitespace(line) + HIDDEN;
+      return leadingWhitespace(line) + MASK;
     }
     if (line.startsWith("apiVersion:") || line.startsWith("kind:")) {
       return line;
@@ -33,7 +33,7 @@ public final class SecretMask {
     if (isSecret) {
       boolean isKey = line.indexOf(':') >= 0
           && (line.indexOf('=') < 0 || line.indexOf(':') < line.indexOf('='));
-      return isKey ? withoutValue(line, 0) : leadingWhitespace(line) + HIDDEN;
+      return isKey ? withoutValue(line, 0) : leadingWhitespace(line) + MASK;
     }
     int named = endOfSecretName(line);
     if (named >= 0) {
@@ -60,14 +60,14 @@ public final class SecretMask {
     for (int i = from; i < line.length() - 1; i++) {
       char c = line.charAt(i);
       if ((c == ':' && (line.charAt(i + 1) == ' ' || line.charAt(i + 1) == '"')) || c == '=') {
-        return line.substring(0, i + 1) + (c == ':' ? " " : "") + HIDDEN;
+        return line.substring(0, i + 1) + (c == ':' ? " " : "") + MASK;
       }
     }
-    return from > 0 || line.strip().endsWith(":") ? line : leadingWhitespace(line) + HIDDEN;
+    return from > 0 || line.strip().endsWith(":") ? line : leadingWhitespace(line) + MASK;
   }
 
   private static boolean looksLikeKeyMaterial(String text) {
-    return text.length() >= MAX_WORD_LENGTH
+    return text.length() >= MIN_KEY_MATERIAL_LENGTH
         && text.chars()
             .allMatch(
                 c -> c < 128 && Character.isLetterOrDigit(c) || c == '+' || c == '/' || c == '=');

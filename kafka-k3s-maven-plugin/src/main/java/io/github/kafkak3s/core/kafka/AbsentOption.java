@@ -34,9 +34,9 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
         NearestName.didYouMeanHint(name, catalogue.names(kind)));
   }
 
-  private OptionStatus statusIfInOtherRelease(List<KafkaRelease> homes) {
+  private OptionStatus statusIfInOtherRelease(List<KafkaRelease> definingReleases) {
     KafkaRelease release = catalogue.release();
-    for (KafkaRelease home : homes) {
+    for (KafkaRelease home : definingReleases) {
       if (home.compareTo(release) > 0) {
         return OptionStatus.of(
             Status.LATER,
@@ -45,7 +45,8 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
       }
     }
     List<KafkaRelease> all = KafkaReleases.all();
-    return removedStatus(all.get(all.indexOf(homes.get(homes.size() - 1)) + 1).version());
+    return removedStatus(all.get(all.indexOf(definingReleases.get(definingReleases.size() - 1)) + 1)
+        .version());
   }
 
   private OptionStatus removedStatus(String version) {
@@ -57,7 +58,8 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
     for (OptionKind other : OptionKind.values()) {
       Optional<KafkaOption> option = catalogue.option(other, name);
       if (option.isPresent()) {
-        return Optional.of(misplacedStatus(other.owners(), equivalentPropertyName(option.get())));
+        return Optional.of(
+            misplacedStatus(other.displayName(), equivalentPropertyName(option.get())));
       }
     }
     Optional<String> clients = history.clients(name);
@@ -86,7 +88,7 @@ record AbsentOption(OptionCatalogue catalogue, OptionKind kind, String name) {
   private OptionStatus misplacedStatus(String owners, String counterpart) {
     return OptionStatus.of(
         Status.MISPLACED,
-        name + " is an option of " + owners + ", not of " + kind.owners(),
+        name + " is an option of " + owners + ", not of " + kind.displayName(),
         counterpart.isEmpty() ? "" : "use " + counterpart);
   }
 

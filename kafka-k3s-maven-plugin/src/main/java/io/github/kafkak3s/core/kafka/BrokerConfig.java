@@ -6,15 +6,17 @@ import java.util.Map;
  * A broker's config with the defaults of its Kafka release. Invalid numbers are reported elsewhere
  * and treated as unset here.
  */
-public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogue) {
+public record BrokerConfig(Map<String, String> explicitValues, OptionCatalogue catalogue) {
   /** Returns a property's value or default, or an empty string if it has neither. */
   public String stringValue(String name) {
-    return written.containsKey(name) ? written.get(name).strip() : catalogue.defaultOf(name);
+    return explicitValues.containsKey(name)
+        ? explicitValues.get(name).strip()
+        : catalogue.defaultOf(name);
   }
 
   /** Returns the value of a numeric property that has a default. */
   public long longValue(String name) {
-    return longValue(written, name, Long.parseLong(catalogue.defaultOf(name)));
+    return longValue(explicitValues, name, Long.parseLong(catalogue.defaultOf(name)));
   }
 
   /** Returns a topic's value of a numeric property, falling back to the broker's. */
@@ -42,8 +44,8 @@ public record BrokerConfig(Map<String, String> written, OptionCatalogue catalogu
    */
   public long retentionMillis() {
     long hours = longValue("log.retention.hours");
-    long minutes = longValue(written, "log.retention.minutes", hours < 0 ? -1 : hours * 60);
-    return longValue(written, "log.retention.ms", minutes < 0 ? -1 : minutes * 60_000);
+    long minutes = longValue(explicitValues, "log.retention.minutes", hours < 0 ? -1 : hours * 60);
+    return longValue(explicitValues, "log.retention.ms", minutes < 0 ? -1 : minutes * 60_000);
   }
 
   /** Returns whether a retention time is longer than Kafka's default. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record ClientOptions(Map<String, String> java) {
   private static final String ADDRESS = "bootstrap.servers";
-  private static final String LOGIN = "sasl.jaas.config";
+  private static final String JAAS_CONFIG = "sasl.jaas.config";
 
   /**
    * Maps Java client properties to their librdkafka names, if the names differ (see librdkafka's
@@ -78,7 +78,7 @@ public record ClientOptions(Map<String, String> java) {
   public String toLibrdkafkaJson() {
     Map<String, Object> options = new LinkedHashMap<>();
     java.forEach((name, value) -> {
-      if (name.equals(LOGIN)) {
+      if (name.equals(JAAS_CONFIG)) {
         options.putAll(jaasToLibrdkafkaOptions(value));
       } else if (name.equals("ssl.keystore.location")) {
         // A PEM keystore has the key and the certificate in one file, so both settings get its
@@ -94,7 +94,7 @@ public record ClientOptions(Map<String, String> java) {
 
   private static Map<String, String> jaasToLibrdkafkaOptions(String text) {
     Map<String, String> options = new LinkedHashMap<>();
-    JaasText.option(text)
+    JaasText.parsePropertyValue(text)
         .orElseThrow()
         .sections()
         .get(0)

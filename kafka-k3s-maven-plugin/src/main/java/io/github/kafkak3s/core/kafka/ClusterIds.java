@@ -19,7 +19,7 @@ public final class ClusterIds {
   private static final String PADDING = "==";
 
   /** Well-known ids from images, charts and examples, with their origin. */
-  private static final Map<String, String> PUBLIC = Map.of(
+  private static final Map<String, String> WELL_KNOWN_IDS = Map.of(
       "5L6g3nShT-eMCtK--X86sw", "the default of the image apache/kafka",
       "4L6g3nShT-eMCtK--X86sw", "from the examples of the image apache/kafka",
       "MkU3OEVBNTcwNTJENDM2Qk", "from the examples of Confluent Platform",
@@ -53,7 +53,7 @@ public final class ClusterIds {
 
   /** Returns why a string is not a suitable cluster id, or empty if it is suitable. */
   public static Optional<String> findProblem(String id) {
-    if (PUBLIC.containsKey(id)) {
+    if (WELL_KNOWN_IDS.containsKey(id)) {
       return warningIfWellKnown(id);
     }
     Optional<String> stored = canonicalFormIfDifferent(id);
@@ -79,7 +79,7 @@ public final class ClusterIds {
    * Returns a message if the id decodes to a well-known id that other clusters are likely to share.
    */
   public static Optional<String> warningIfWellKnown(String id) {
-    for (Map.Entry<String, String> each : PUBLIC.entrySet()) {
+    for (Map.Entry<String, String> each : WELL_KNOWN_IDS.entrySet()) {
       if (Arrays.equals(decode(each.getKey()), decode(id))) {
         return Optional.of("is " + each.getValue() + ", so different clusters would share it");
       }

@@ -8,11 +8,11 @@ import java.util.Optional;
  * regular expression is not used, because it takes quadratic time on a long value that does not
  * match.
  *
- * @param before the text that precedes the host and its opening bracket; contains no line breaks
+ * @param prefix the text that precedes the host and its opening bracket; contains no line breaks
  * @param host the host, which consists of letters, digits and {@code -%._:}; may be empty
  * @param port the one or more digits after the last colon
  */
-record HostPort(String before, String host, String port) {
+record HostPort(String prefix, String host, String port) {
   private static final int MAX_PORT = 65535;
 
   /**
@@ -37,7 +37,7 @@ record HostPort(String before, String host, String port) {
   }
 
   /** Returns whether the port is a valid TCP port number. */
-  boolean hasPort() {
+  boolean hasValidPort() {
     try {
       return Integer.parseInt(port) <= MAX_PORT;
     } catch (NumberFormatException e) {

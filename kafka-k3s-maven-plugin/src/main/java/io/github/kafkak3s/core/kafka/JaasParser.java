@@ -1,8 +1,8 @@
 package io.github.kafkak3s.core.kafka;
 
-import io.github.kafkak3s.core.kafka.JaasText.Fault;
 import io.github.kafkak3s.core.kafka.JaasText.Module;
 import io.github.kafkak3s.core.kafka.JaasText.Section;
+import io.github.kafkak3s.core.kafka.JaasText.SyntaxError;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
@@ -27,7 +27,7 @@ final class JaasParser {
   private final boolean isOption;
   private int lineBefore = 1;
   private int line = 1;
-  private Optional<Fault> fault = Optional.empty();
+  private Optional<SyntaxError> fault = Optional.empty();
   private boolean isUnknown;
 
   JaasParser(String text, boolean isOption) {
@@ -106,15 +106,15 @@ final class JaasParser {
     return fault.isEmpty() && !isUnknown;
   }
 
-  private void recordSyntaxError(int where, String expected) {
+  private void recordSyntaxError(int errorLine, String expected) {
     if (canContinue()) {
-      fault = Optional.of(new Fault(where, expected));
+      fault = Optional.of(new SyntaxError(errorLine, expected));
     }
   }
 
-  private void expectToken(char sign, int where, String expected) {
+  private void expectToken(char sign, int errorLine, String expected) {
     if (tokens.ttype != sign) {
-      recordSyntaxError(where, expected);
+      recordSyntaxError(errorLine, expected);
     }
     readNextToken();
   }

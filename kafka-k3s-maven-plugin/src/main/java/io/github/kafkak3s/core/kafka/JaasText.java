@@ -12,9 +12,9 @@ import java.util.Optional;
  * {@code JaasConfig}. A NUL character is a placeholder for unknown text.
  *
  * @param sections the sections before the first error; a property value has one unnamed section
- * @param fault the first syntax error, if any
+ * @param syntaxError the first syntax error, if any
  */
-public record JaasText(List<Section> sections, Optional<Fault> fault) {
+public record JaasText(List<Section> sections, Optional<SyntaxError> syntaxError) {
   public JaasText {
     sections = List.copyOf(sections);
   }
@@ -53,7 +53,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
     }
 
     /** Formats this module as a {@code sasl.jaas.config} value. */
-    public String option() {
+    public String toPropertyValue() {
       StringBuilder text = new StringBuilder(type).append(" required");
       options.forEach((name, value) -> text.append(' ')
           .append(name)
@@ -81,7 +81,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
    * @param line the 1-based line number
    * @param expected a description of the expected token
    */
-  public record Fault(int line, String expected) {}
+  public record SyntaxError(int line, String expected) {}
 
   /**
    * Parses a JAAS file. Returns empty if a placeholder for unknown text could change its structure.
@@ -94,7 +94,7 @@ public record JaasText(List<Section> sections, Optional<Fault> fault) {
    * Parses a {@code sasl.jaas.config} value. Returns empty if a placeholder for unknown text could
    * change its structure.
    */
-  public static Optional<JaasText> option(String text) {
+  public static Optional<JaasText> parsePropertyValue(String text) {
     return new JaasParser(text, true).parsePropertyValue();
   }
 }

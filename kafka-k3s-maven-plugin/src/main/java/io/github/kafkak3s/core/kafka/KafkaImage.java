@@ -24,9 +24,10 @@ public final class KafkaImage {
   public static final KafkaImage CONFLUENT = of("confluentinc/cp-kafka");
   public static final KafkaImage BITNAMI = of("bitnami/kafka");
 
-  private static final Pattern LINE = Pattern.compile("v?([0-9]+\\.[0-9]+)(?![0-9]).*");
+  private static final Pattern MINOR_VERSION = Pattern.compile("v?([0-9]+\\.[0-9]+)(?![0-9]).*");
 
-  private static final Pattern FULL = Pattern.compile("v?([0-9]+\\.[0-9]+\\.[0-9]+)(?![.0-9]).*");
+  private static final Pattern FULL_VERSION =
+      Pattern.compile("v?([0-9]+\\.[0-9]+\\.[0-9]+)(?![.0-9]).*");
 
   private final ImageBlock block;
   private final List<String> names;
@@ -143,7 +144,7 @@ public final class KafkaImage {
   }
 
   /** Returns the properties file that the entrypoint writes at each start. */
-  public Optional<String> writtenFile() {
+  public Optional<String> generatedPropertiesFile() {
     return block.firstValueOf("writes");
   }
 
@@ -222,8 +223,8 @@ public final class KafkaImage {
     return !isKnown() || startsWithAny(variable, OTHER.block.valuesOf("set-by-known"));
   }
 
-  private static boolean startsWithAny(String text, List<String> beginnings) {
-    return beginnings.stream().anyMatch(text::startsWith);
+  private static boolean startsWithAny(String text, List<String> prefixes) {
+    return prefixes.stream().anyMatch(text::startsWith);
   }
 
   /** Returns whether only this image reads the environment variable. */
@@ -282,7 +283,7 @@ public final class KafkaImage {
    * contains; empty if it cannot be determined.
    */
   public Optional<String> kafkaMinorVersion(String tag) {
-    Matcher matcher = LINE.matcher(tag);
+    Matcher matcher = MINOR_VERSION.matcher(tag);
     return Optional.ofNullable(matcher.matches() ? matcher.group(1) : null)
         .map(line -> isConfluent() ? block.parsePairs("kafka-lines").get(line) : line);
   }
@@ -292,7 +293,7 @@ public final class KafkaImage {
    * other tags, including Confluent's.
    */
   public Optional<KafkaRelease> release(String tag) {
-    Matcher matcher = FULL.matcher(tag);
+    Matcher matcher = FULL_VERSION.matcher(tag);
     return isApache() && matcher.matches()
         ? KafkaReleases.find(matcher.group(1))
         : Optional.empty();

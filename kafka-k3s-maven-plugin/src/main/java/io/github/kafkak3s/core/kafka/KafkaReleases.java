@@ -112,7 +112,8 @@ public final class KafkaReleases {
 
   private static final List<KafkaRelease> ALL = releases();
 
-  private static final Pattern FULL = Pattern.compile("[1-9][0-9]?(?:\\.(?:0|[1-9][0-9]?)){2}");
+  private static final Pattern FULL_VERSION =
+      Pattern.compile("[1-9][0-9]?(?:\\.(?:0|[1-9][0-9]?)){2}");
 
   private KafkaReleases() {}
 
@@ -152,7 +153,8 @@ public final class KafkaReleases {
       }
     }
     KafkaRelease nearest = nearest(version);
-    return FULL.matcher(version).matches() && version.startsWith(nearest.minorVersion() + ".")
+    return FULL_VERSION.matcher(version).matches()
+            && version.startsWith(nearest.minorVersion() + ".")
         ? Optional.of(nearest.asLaterVersion(version))
         : Optional.empty();
   }
@@ -163,7 +165,7 @@ public final class KafkaReleases {
    */
   public static KafkaRelease closest(String version) {
     KafkaRelease newest = newest();
-    if (FULL.matcher(version).matches()) {
+    if (FULL_VERSION.matcher(version).matches()) {
       KafkaRelease later = newest.asLaterVersion(version);
       if (later.compareTo(newest) > 0) {
         return later;

@@ -9,7 +9,7 @@ import java.util.Set;
  * @param name the name without {@code .sh}, such as {@code kafka-topics}
  */
 public record KafkaTool(String name) {
-  private static final String ENDING = ".sh";
+  private static final String SCRIPT_SUFFIX = ".sh";
   private static final Set<String> NAMES = Set.of("""
       kafka-acls kafka-broker-api-versions kafka-cluster kafka-configs kafka-console-consumer \
       kafka-console-producer kafka-consumer-groups kafka-features kafka-get-offsets \
@@ -20,7 +20,9 @@ public record KafkaTool(String name) {
 
   /** Returns the tool for a file name without a directory. The {@code .sh} suffix is optional. */
   public static Optional<KafkaTool> of(String file) {
-    String name = file.endsWith(ENDING) ? file.substring(0, file.length() - ENDING.length()) : file;
+    String name = file.endsWith(SCRIPT_SUFFIX)
+        ? file.substring(0, file.length() - SCRIPT_SUFFIX.length())
+        : file;
     return NAMES.contains(name) ? Optional.of(new KafkaTool(name)) : Optional.empty();
   }
 }

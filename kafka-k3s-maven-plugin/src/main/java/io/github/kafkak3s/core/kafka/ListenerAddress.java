@@ -28,9 +28,9 @@ public record ListenerAddress(String name, String host, int port) {
     }
     Optional<HostPort> address = HostPort.parse(entry.substring(end + SCHEME_END.length()));
     if (address.isEmpty()
-        || !address.get().before().isEmpty()
+        || !address.get().prefix().isEmpty()
         || address.get().port().length() > 9
-        || !address.get().hasPort()) {
+        || !address.get().hasValidPort()) {
       return Optional.empty();
     }
     int port = Integer.parseInt(address.get().port());

@@ -96,8 +96,8 @@ public final class OptionCatalogue {
   }
 
   /**
-   * Returns a broker or controller property by name. For names that start with {@code
-   * listener.name.}, use {@link #status} instead.
+   * Returns a broker or controller property by name. For names that start with
+   * {@code listener.name.}, use {@link #status} instead.
    */
   public Optional<KafkaOption> findBrokerProperty(String name) {
     return option(OptionKind.BROKER, name);

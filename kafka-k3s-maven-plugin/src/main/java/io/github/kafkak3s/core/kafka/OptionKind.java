@@ -18,7 +18,7 @@ public enum OptionKind {
   /**
    * Returns the scope's name for messages: {@code Kafka nodes}, {@code topics} or {@code groups}.
    */
-  public String owners() {
+  public String displayName() {
     return owners;
   }
 }

@@ -90,10 +90,10 @@ public final class PrincipalRules {
     return subjectOf(name).or(() -> findSubject(name, any -> true));
   }
 
-  private Optional<X500Principal> findSubject(String name, Predicate<String> isMeant) {
+  private Optional<X500Principal> findSubject(String name, Predicate<String> acceptsName) {
     for (String candidate : candidateSubjects(name)) {
       Optional<X500Principal> subject = parseSubject(candidate);
-      if (subject.flatMap(this::principalNameOf).filter(isMeant).isPresent()) {
+      if (subject.flatMap(this::principalNameOf).filter(acceptsName).isPresent()) {
         return subject;
       }
     }

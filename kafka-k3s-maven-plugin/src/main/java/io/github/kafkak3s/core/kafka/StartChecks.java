@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The checks across several properties that Kafka runs at startup, in {@code
- * KafkaConfig.validateValues}, {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}. The
- * tests in {@code tools/catalogue} verify these checks against Kafka.
+ * The checks across several properties that Kafka runs at startup, in
+ * {@code KafkaConfig.validateValues}, {@code GroupCoordinatorConfig} and {@code ShareGroupConfig}.
+ * The tests in {@code tools/catalogue} verify these checks against Kafka.
  */
 public final class StartChecks {
   private static final long MEBIBYTE = 1024 * 1024;
@@ -41,20 +41,20 @@ public final class StartChecks {
   private final Predicate<String> written;
   private final List<Rejection> rejections = new ArrayList<>();
 
-  private StartChecks(Function<String, Optional<Long>> values, Predicate<String> written) {
+  private StartChecks(Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
     this.values = values;
-    this.written = written;
+    this.written = isExplicit;
   }
 
   /**
    * Returns the checks that the config fails.
    *
    * @param values returns a property's value or default; empty if it is undefined or not a number
-   * @param written tests whether a property is set explicitly
+   * @param isExplicit tests whether a property is set explicitly
    */
   public static List<Rejection> of(
-      Function<String, Optional<Long>> values, Predicate<String> written) {
-    StartChecks checks = new StartChecks(values, written);
+      Function<String, Optional<Long>> values, Predicate<String> isExplicit) {
+    StartChecks checks = new StartChecks(values, isExplicit);
     ORDERS.forEach(checks::checkOrder);
     checks.checkRemainingConstraints();
     return checks.rejections;
@@ -109,8 +109,8 @@ public final class StartChecks {
     }
   }
 
-  private long numberOrDefault(String option, long unknown) {
-    return values.apply(option).orElse(unknown);
+  private long numberOrDefault(String option, long fallback) {
+    return values.apply(option).orElse(fallback);
   }
 
   /**

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One entry of {@code controller.quorum.voters}, such as {@code
- * 0@kafka-0.kafka.kafka.svc.cluster.local:9093}.
+ * One entry of {@code controller.quorum.voters}, such as
+ * {@code 0@kafka-0.kafka.kafka.svc.cluster.local:9093}.
  *
  * @param id the controller's {@code node.id}
  * @param host the controller's host name or address; an IPv6 address has no brackets
@@ -19,7 +19,7 @@ public record Voter(int id, String host, int port) {
   public static Optional<Voter> parse(String entry) {
     String[] parts = entry.split("@");
     Optional<HostPort> parsed = parts.length == 2 ? HostPort.parse(parts[1]) : Optional.empty();
-    if (parsed.isEmpty() || !parsed.get().hasPort()) {
+    if (parsed.isEmpty() || !parsed.get().hasValidPort()) {
       return Optional.empty();
     }
     HostPort address = parsed.get();
@@ -45,7 +45,7 @@ public record Voter(int id, String host, int port) {
    */
   static boolean isAddress(String text) {
     Optional<HostPort> address = HostPort.parse(text);
-    return address.isPresent() && address.get().hasPort();
+    return address.isPresent() && address.get().hasValidPort();
   }
 
   /** Formats the entry in Kafka's syntax. */

@@ -27,7 +27,7 @@ public final class ApiKinds {
   private ApiKinds() {}
 
   /** A valid combination of apiVersion and kind. */
-  public record Served(String apiVersion, String kind) {}
+  public record VersionedKind(String apiVersion, String kind) {}
 
   /**
    * Suggests the intended kind if the group has never had the given kind. Returns empty if the kind
@@ -35,19 +35,19 @@ public final class ApiKinds {
    *
    * @param group the group without the version
    */
-  public static Optional<Served> suggest(String group, String kind) {
+  public static Optional<VersionedKind> suggest(String group, String kind) {
     // A group without a dot cannot belong to a custom resource, because the API server requires a
     // dot in such group names.
     boolean isOwn = group.indexOf('.') < 0 || ApiGroups.isBuiltIn(group);
     String version = VERSIONS.get(kind);
     if (version != null) {
       return isOwn && !group.equals(group(version))
-          ? Optional.of(new Served(version, kind))
+          ? Optional.of(new VersionedKind(version, kind))
           : Optional.empty();
     }
     return COMMON.contains(group) && !kind.endsWith("List")
         ? NearestName.of(kind, new TreeSet<>(VERSIONS.keySet()))
-            .map(near -> new Served(VERSIONS.get(near), near))
+            .map(near -> new VersionedKind(VERSIONS.get(near), near))
         : Optional.empty();
   }
 

@@ -19,7 +19,7 @@ public final class ApiVersions {
    * @param minor the first Kubernetes minor release without it
    * @param successor the replacement
    */
-  public record Removed(int minor, String successor) {}
+  public record Removal(int minor, String successor) {}
 
   /**
    * A field that older Kubernetes releases ignore.
@@ -29,8 +29,8 @@ public final class ApiVersions {
    * @param before an earlier minor release in which only some patch releases enable the field; 0 if
    *     there is none
    */
-  public record Added(String kind, String field, int minor, int before) {
-    private Added(String kind, String field, int minor) {
+  public record GatedField(String kind, String field, int minor, int before) {
+    private GatedField(String kind, String field, int minor) {
       this(kind, field, minor, 0);
     }
   }
@@ -41,34 +41,34 @@ public final class ApiVersions {
   private static final List<String[]> REMOVED =
       Resources.readTsvRows(ApiVersions.class, "removed-apis.tsv");
 
-  private static final List<Added> ADDED = List.of(
+  private static final List<GatedField> ADDED = List.of(
       // Enabled in 1.35.0 to 1.35.3, then reverted (feature gate MaxUnavailableStatefulSet).
-      new Added("StatefulSet", MAX_UNAVAILABLE, 37, 35),
-      new Added("StatefulSet", "spec.template.spec.resources", 34),
-      new Added("StatefulSet", "spec.template.spec.hostUsers", 33),
-      new Added("StatefulSet", "spec.ordinals", 27),
-      new Added("StatefulSet", "spec.persistentVolumeClaimRetentionPolicy", 27),
-      new Added("PodDisruptionBudget", "spec.unhealthyPodEvictionPolicy", 27),
-      new Added("Service", "spec.trafficDistribution", 31));
+      new GatedField("StatefulSet", MAX_UNAVAILABLE, 37, 35),
+      new GatedField("StatefulSet", "spec.template.spec.resources", 34),
+      new GatedField("StatefulSet", "spec.template.spec.hostUsers", 33),
+      new GatedField("StatefulSet", "spec.ordinals", 27),
+      new GatedField("StatefulSet", "spec.persistentVolumeClaimRetentionPolicy", 27),
+      new GatedField("PodDisruptionBudget", "spec.unhealthyPodEvictionPolicy", 27),
+      new GatedField("Service", "spec.trafficDistribution", 31));
 
   private ApiVersions() {}
 
   /**
    * Returns the removal details if the given Kubernetes release no longer serves the API version.
    */
-  public static Optional<Removed> findRemoval(String apiVersion, String kind, int minor) {
+  public static Optional<Removal> findRemoval(String apiVersion, String kind, int minor) {
     for (String[] row : REMOVED) {
       if (row[0].equals(apiVersion)
           && (row[1].equals("*") || row[1].equals(kind))
           && Integer.parseInt(row[2]) <= minor) {
-        return Optional.of(new Removed(Integer.parseInt(row[2]), row[3]));
+        return Optional.of(new Removal(Integer.parseInt(row[2]), row[3]));
       }
     }
     return Optional.empty();
   }
 
   /** Returns the fields of a kind that the given release ignores. */
-  public static List<Added> ignoredFields(String kind, int minor) {
+  public static List<GatedField> ignoredFields(String kind, int minor) {
     return ADDED.stream()
         .filter(each -> each.kind().equals(kind) && each.minor() > minor && each.before() != minor)
         .toList();

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public record FieldConflict(
     List<Condition> conditions, String place, boolean isKey, String message) {
   private static final Pattern CONDITION = Pattern.compile("(!|no:|again:|)([^!=~]+)(!=|=|~|)(.*)");
-  private static final Pattern SHOWN = Pattern.compile("\\{([^|}]+)\\|?([^}]*)}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^|}]+)\\|?([^}]*)}");
 
   /** A condition on the value at a path. */
   record Condition(String test, String path, String operand) {
@@ -28,13 +28,13 @@ public record FieldConflict(
      * Evaluates the condition. A {@code !=} condition never holds for a value that contains a Flux
      * or envsubst variable, because the variable could expand to anything.
      */
-    boolean holds(YamlNode value, Set<String> earlier) {
+    boolean holds(YamlNode value, Set<String> seenValues) {
       String text = value == null ? "" : value.textAt();
       return switch (test) {
         case "" -> !FieldValues.isAbsent(value);
         case "!" -> FieldValues.isAbsent(value);
         case "no:" -> value == null;
-        case "again:" -> !text.isEmpty() && !earlier.add(text);
+        case "again:" -> !text.isEmpty() && !seenValues.add(text);
         case "~" -> !text.isEmpty() && text.matches(operand);
         case "=" -> List.of(operand.split("\\|")).contains(text);
         default -> !text.contains("${") && !List.of(operand.split("\\|")).contains(text);
@@ -64,21 +64,21 @@ public record FieldConflict(
   /**
    * Reports this conflict if it occurs in the map.
    *
-   * @param own the location to report for the map itself
+   * @param mapPlace the location to report for the map itself
    */
-  public void check(YamlMap map, Place own, BiConsumer<Place, String> faults) {
+  public void check(YamlMap map, Place mapPlace, BiConsumer<Place, String> reporter) {
     int each = place.indexOf("/*");
     int items = each < 0 ? 1 : map.itemsAt(place.substring(0, each).split("/")).size();
     Set<String> earlier = new HashSet<>();
     for (int item = 0; item < items; item++) {
       String index = Integer.toString(item);
       if (conditions.stream().allMatch(one -> one.holds(map.at(path(one.path, index)), earlier))) {
-        String text = SHOWN.matcher(message).replaceAll(field -> {
+        String text = PLACEHOLDER.matcher(message).replaceAll(field -> {
           String value = map.textAt(path(field.group(1), index));
           return Matcher.quoteReplacement(value.isEmpty() ? field.group(2) : value);
         });
         String[] path = path(place, index);
-        faults.accept(isKey ? keyPlace(map, own, path) : map.placeOf(path), text);
+        reporter.accept(isKey ? keyPlace(map, mapPlace, path) : map.placeOf(path), text);
       }
     }
   }
@@ -88,7 +88,7 @@ public record FieldConflict(
   }
 
   /** Returns the location of the last key along the path that exists in the map. */
-  private static Place keyPlace(YamlMap map, Place own, String[] path) {
-    return path.length > 0 && map.at(path[0]) != null ? map.keyPlaceOf(path) : own;
+  private static Place keyPlace(YamlMap map, Place mapPlace, String[] path) {
+    return path.length > 0 && map.at(path[0]) != null ? map.keyPlaceOf(path) : mapPlace;
   }
 }

@@ -31,7 +31,7 @@ public final class FieldValues {
    * @param max the maximum value
    * @param syntax the format of a string, of each list item, or of a map's labels
    */
-  public record Demand(
+  public record FieldConstraint(
       String field,
       boolean isRequired,
       List<String> choices,
@@ -71,27 +71,33 @@ public final class FieldValues {
    * The constraints on the fields of one type.
    *
    * @param fields the per-field constraints
-   * @param one fields of which exactly one must be set
-   * @param some fields of which at least one must be set
+   * @param exactlyOneOf fields of which exactly one must be set
+   * @param atLeastOneOf fields of which at least one must be set
    * @param conflicts field combinations that are rejected
    */
-  public record Demands(
-      List<Demand> fields, List<String> one, List<String> some, List<FieldConflict> conflicts) {
-    private static final Demands NONE = new Demands(List.of(), List.of(), List.of(), List.of());
+  public record TypeConstraints(
+      List<FieldConstraint> fields,
+      List<String> exactlyOneOf,
+      List<String> atLeastOneOf,
+      List<FieldConflict> conflicts) {
+    private static final TypeConstraints NONE =
+        new TypeConstraints(List.of(), List.of(), List.of(), List.of());
 
     /** Returns whether at least one field must be set. */
     public boolean requiresAnyField() {
-      return !one.isEmpty() || !some.isEmpty() || fields.stream().anyMatch(Demand::isRequired);
+      return !exactlyOneOf.isEmpty()
+          || !atLeastOneOf.isEmpty()
+          || fields.stream().anyMatch(FieldConstraint::isRequired);
     }
   }
 
-  private static final Map<String, Demands> TYPES = read();
+  private static final Map<String, TypeConstraints> TYPES = read();
 
   private FieldValues() {}
 
   /** Returns the constraints for an {@link ApiFields} type. */
-  public static Demands of(ApiFields.Type type) {
-    return TYPES.getOrDefault(type.name(), Demands.NONE);
+  public static TypeConstraints of(ApiFields.Type type) {
+    return TYPES.getOrDefault(type.name(), TypeConstraints.NONE);
   }
 
   /** Returns whether a value is missing or empty, which the API server treats alike. */
@@ -102,13 +108,13 @@ public final class FieldValues {
         || node instanceof YamlMap map && map.entries().isEmpty();
   }
 
-  private static Map<String, Demands> read() {
-    Map<String, Demands> types = new HashMap<>();
+  private static Map<String, TypeConstraints> read() {
+    Map<String, TypeConstraints> types = new HashMap<>();
     String text = Resources.readText(FieldValues.class, RESOURCE);
     for (String type : text.substring(text.indexOf("\ntype ")).split("\ntype ")) {
       String[] lines = type.split("\n ?");
       List<FieldConflict> conflicts = new ArrayList<>();
-      List<Demand> fields = new ArrayList<>();
+      List<FieldConstraint> fields = new ArrayList<>();
       List<String> one = List.of();
       List<String> some = List.of();
       for (int i = 1; i < lines.length; i++) {
@@ -120,14 +126,15 @@ public final class FieldValues {
           default -> fields.add(parseFieldConstraint(words));
         }
       }
-      types.put(lines[0], new Demands(List.copyOf(fields), one, some, List.copyOf(conflicts)));
+      types.put(
+          lines[0], new TypeConstraints(List.copyOf(fields), one, some, List.copyOf(conflicts)));
     }
     return types;
   }
 
-  private static Demand parseFieldConstraint(List<String> words) {
-    boolean isRequired = words.contains("required");
-    String last = words.get(words.size() - 1);
+  private static FieldConstraint parseFieldConstraint(List<String> tokens) {
+    boolean isRequired = tokens.contains("required");
+    String last = tokens.get(tokens.size() - 1);
     List<String> choices = List.of();
     long min = Long.MIN_VALUE;
     long max = Long.MAX_VALUE;
@@ -140,7 +147,7 @@ public final class FieldValues {
       syntax = FieldSyntax.of(last);
       choices = syntax.isPresent() ? choices : choices(last);
     }
-    return new Demand(words.get(0), isRequired, choices, min, max, syntax);
+    return new FieldConstraint(tokens.get(0), isRequired, choices, min, max, syntax);
   }
 
   private static List<String> choices(String text) {

@@ -81,8 +81,9 @@ public final class CommentedYaml {
     return comments.keySet().stream().anyMatch(about -> isBelow(about, path));
   }
 
-  private static boolean isBelow(List<String> about, List<String> path) {
-    return about.size() > path.size() && about.subList(0, path.size()).equals(path);
+  private static boolean isBelow(List<String> commentPath, List<String> path) {
+    return commentPath.size() > path.size()
+        && commentPath.subList(0, path.size()).equals(path);
   }
 
   private static int nestingDepth(Object value) {

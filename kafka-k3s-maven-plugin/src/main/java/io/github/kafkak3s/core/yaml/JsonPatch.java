@@ -26,7 +26,7 @@ public final class JsonPatch {
 
   /** An edit of the map or list that contains the target value. */
   private interface Edit {
-    YamlNode of(YamlNode parent) throws Failure;
+    YamlNode applyTo(YamlNode parent) throws Failure;
   }
 
   private JsonPatch() {}
@@ -123,7 +123,7 @@ public final class JsonPatch {
   private static YamlNode editParent(YamlNode document, JsonPointer path, Edit edit)
       throws Failure {
     JsonPointer parent = path.parent();
-    YamlNode changed = edit.of(find(document, parent));
+    YamlNode changed = edit.applyTo(find(document, parent));
     while (!parent.isRoot()) {
       YamlNode holder = find(document, parent.parent());
       YamlScalar key =

@@ -27,31 +27,32 @@ final class PasteArtifacts {
   /**
    * Returns a finding if a paste artifact explains the syntax error.
    *
-   * @param fault the location of the parser error, at or after the cause
+   * @param errorPlace the location of the parser error, at or after the cause
    */
-  static Optional<Finding> explainSyntaxError(String text, Place fault) {
-    List<String> lines = text.lines().limit(fault.line()).toList();
+  static Optional<Finding> explainSyntaxError(String text, Place errorPlace) {
+    List<String> lines = text.lines().limit(errorPlace.line()).toList();
     for (int line = lines.size(); line > 0; line--) {
       String content = lines.get(line - 1);
       if (content.startsWith(FENCE)) {
         return syntaxFinding(
-            new Place(fault.file(), line, 1, ""),
+            new Place(errorPlace.file(), line, 1, ""),
             FENCE + " is Markdown, not YAML",
             "remove the lines that start with " + FENCE);
       }
       Matcher template = TEMPLATE.matcher(content);
-      if (line == fault.line() && template.find()) {
+      if (line == errorPlace.line() && template.find()) {
         return syntaxFinding(
-            new Place(fault.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
+            new Place(
+                errorPlace.file(), line, 1 + content.codePointCount(0, template.start(1)), ""),
             "{{ … }} is a Helm template, and nothing here renders it",
             "write the value itself, or render the chart first: helm template");
       }
       Matcher variable = VARIABLE.matcher(content);
-      while (line == fault.line() && variable.find()) {
+      while (line == errorPlace.line() && variable.find()) {
         int column = 1 + content.codePointCount(0, variable.start());
-        if (column == fault.column() || column + 1 == fault.column()) {
+        if (column == errorPlace.column() || column + 1 == errorPlace.column()) {
           return syntaxFinding(
-              new Place(fault.file(), line, column, ""),
+              new Place(errorPlace.file(), line, column, ""),
               variable.group() + " is a variable, and nothing here expands it",
               "write the value itself; if the string must contain it, put it in quotes");
         }
@@ -61,7 +62,7 @@ final class PasteArtifacts {
       if (odd.find() && content.lastIndexOf('#', odd.start(1)) < 0) {
         int column = 1 + content.codePointCount(0, odd.start(1));
         return syntaxFinding(
-            new Place(fault.file(), line, column, ""),
+            new Place(errorPlace.file(), line, column, ""),
             "the space here is U+%04X, which YAML reads as a letter"
                 .formatted(odd.group(1).codePointAt(0)),
             "write a plain space instead");

@@ -14,10 +14,10 @@ public final class YamlMap extends YamlNode {
    * A key and its value.
    *
    * @param key the key, with the source location at which the current value was written
-   * @param first the key from before any patch replaced the value; the same as {@code key} if no
-   *     patch did
+   * @param originalKey the key from before any patch replaced the value; the same as {@code key} if
+   *     no patch did
    */
-  public record Entry(YamlScalar key, YamlNode value, YamlScalar first) {
+  public record Entry(YamlScalar key, YamlNode value, YamlScalar originalKey) {
     /** Creates an unpatched entry. */
     public Entry(YamlScalar key, YamlNode value) {
       this(key, value, key);
@@ -28,7 +28,7 @@ public final class YamlMap extends YamlNode {
      * may be null.
      */
     public Entry asReplacementFor(Entry old) {
-      return old == null ? this : new Entry(key, value, old.first);
+      return old == null ? this : new Entry(key, value, old.originalKey);
     }
 
     /** Returns the key's text. */

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
   /** The initial buffer size for JSON pointers. */
-  private static final int LENGTH = 80;
+  private static final int POINTER_BUFFER_SIZE = 80;
 
   private final String file;
   private final int line;
@@ -76,7 +76,7 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
 
   /** Returns the JSON pointer (RFC 6901) of this value in its document. */
   public final String pointer() {
-    StringBuilder pointer = new StringBuilder(LENGTH);
+    StringBuilder pointer = new StringBuilder(POINTER_BUFFER_SIZE);
     appendPointer(pointer);
     return pointer.toString();
   }

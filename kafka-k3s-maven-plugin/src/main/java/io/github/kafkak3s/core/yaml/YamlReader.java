@@ -144,7 +144,7 @@ public final class YamlReader {
       findings.add(findMergeConflict(file, text)
           .or(() -> PasteArtifacts.explainSyntaxError(text, stumble.place()))
           .or(() -> hasNoColon(e)
-              ? NearEntry.explainSyntaxError(text, stumble.place())
+              ? MalformedEntry.explainSyntaxError(text, stumble.place())
               : Optional.empty())
           .orElse(stumble));
     }
@@ -162,15 +162,15 @@ public final class YamlReader {
             "resolve it, and remove the lines <<<<<<<, ======= and >>>>>>>"));
   }
 
-  private Finding syntaxFinding(RuntimeException fault) {
-    if (fault instanceof SyntaxError own) {
+  private Finding syntaxFinding(RuntimeException exception) {
+    if (exception instanceof SyntaxError own) {
       return syntaxFinding(own.place, own.getMessage(), own.help);
     }
-    if (fault instanceof MarkedYAMLException e) {
+    if (exception instanceof MarkedYAMLException e) {
       Mark mark = e.getProblemMark() != null ? e.getProblemMark() : e.getContextMark();
       return syntaxFinding(place(file, mark), describe(e), helpFor(e));
     }
-    if (fault instanceof NumberFormatException) {
+    if (exception instanceof NumberFormatException) {
       // SnakeYAML parses the eight digits of a long Unicode escape as a signed int, so a large
       // escape causes a NumberFormatException.
       return syntaxFinding(
@@ -178,7 +178,7 @@ public final class YamlReader {
           "a number after this place is out of range: an escape \\U, perhaps",
           "");
     }
-    return syntaxFinding(Place.ofFile(file), "this is not YAML: " + fault.getMessage(), "");
+    return syntaxFinding(Place.ofFile(file), "this is not YAML: " + exception.getMessage(), "");
   }
 
   private static Finding syntaxFinding(Place place, String message, String help) {
@@ -261,8 +261,8 @@ public final class YamlReader {
     }
   }
 
-  private void countValues(long more, Mark mark) {
-    nodes += more;
+  private void countValues(long increment, Mark mark) {
+    nodes += increment;
     if (nodes > limits.nodes()) {
       throw new SyntaxError(
           place(file, mark),
@@ -416,8 +416,8 @@ public final class YamlReader {
   }
 
   /** Returns whether the error suggests a missing colon on the previous line. */
-  private static boolean hasNoColon(RuntimeException fault) {
-    return fault instanceof MarkedYAMLException e
+  private static boolean hasNoColon(RuntimeException exception) {
+    return exception instanceof MarkedYAMLException e
         && e.getProblem() != null
         && (e.getProblem().contains("mapping values are not allowed")
             || e.getProblem().contains("could not find expected ':'")

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * double-quoted if any parser could misread them. The rules err on the side of quoting.
  */
 final class YamlText {
-  private static final Set<String> WORDS =
+  private static final Set<String> RESERVED_WORDS =
       Set.of("y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf", "infinity");
 
   private static final int MAX_WORD_LENGTH = 8;
@@ -92,7 +92,7 @@ final class YamlText {
 
   private static boolean isReserved(String text) {
     return isLetter(text.charAt(0))
-        ? text.length() <= MAX_WORD_LENGTH && WORDS.contains(text.toLowerCase(Locale.ROOT))
+        ? text.length() <= MAX_WORD_LENGTH && RESERVED_WORDS.contains(text.toLowerCase(Locale.ROOT))
         : NUMBER.matcher(text).matches();
   }
 

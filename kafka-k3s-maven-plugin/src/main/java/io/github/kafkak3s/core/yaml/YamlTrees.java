@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class YamlTrees {
   private static final Set<String> BOOLEANS =
       Set.of("true", "True", "TRUE", "false", "False", "FALSE");
-  private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]+");
+  private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]{1,3})?");
 
@@ -63,7 +63,7 @@ public final class YamlTrees {
     if (BOOLEANS.contains(text)) {
       return Boolean.valueOf(text);
     }
-    if (text.length() <= 40 && WHOLE.matcher(text).matches()) {
+    if (text.length() <= 40 && INTEGER.matcher(text).matches()) {
       BigInteger number = new BigInteger(text);
       return number.bitLength() < 64 ? (Object) number.longValue() : number;
     }

@@ -8,9 +8,9 @@ import java.util.Map;
 
 /**
  * Writes a tree as deterministic YAML. The output has two-space indentation, indented list items
- * and LF line endings, and ends with a newline. Flow style is used only for {@code {}} and {@code
- * []}. Multi-line strings are written as {@code |} blocks, and long lines are never folded. {@link
- * YamlText} determines which strings are quoted.
+ * and LF line endings, and ends with a newline. Flow style is used only for {@code {}} and
+ * {@code []}. Multi-line strings are written as {@code |} blocks, and long lines are never folded.
+ * {@link YamlText} determines which strings are quoted.
  */
 public final class YamlWriter {
   private static final int INDENT = 2;
@@ -143,8 +143,8 @@ public final class YamlWriter {
     }
   }
 
-  private void indent(int blanks) {
-    out.append(" ".repeat(blanks));
+  private void indent(int spaces) {
+    out.append(" ".repeat(spaces));
   }
 
   private static String formatInline(Object value) {

@@ -33,8 +33,8 @@ public final class Fixes {
    * @param text the text with all edits applied
    * @param findings the findings that were fixed, in edit order
    */
-  public record Fixed(String text, List<Finding> findings) {
-    public Fixed {
+  public record FixResult(String text, List<Finding> findings) {
+    public FixResult {
       findings = List.copyOf(findings);
     }
   }
@@ -43,15 +43,15 @@ public final class Fixes {
    * Creates a fixer for one file.
    *
    * @param file the file name as it appears in findings. Findings in other files are ignored
-   * @param judge a function that lints an edited version of the file
+   * @param linter a function that lints an edited version of the file
    */
-  public Fixes(String file, Function<String, LintOutcome> judge) {
+  public Fixes(String file, Function<String, LintOutcome> linter) {
     this.file = file;
-    this.judge = judge;
+    this.judge = linter;
   }
 
   /** Applies all possible fixes. Text that is not valid YAML is returned unchanged. */
-  public Fixed fix(String text) {
+  public FixResult fix(String text) {
     List<Finding> fixed = new ArrayList<>();
     Set<Finding> refused = new HashSet<>();
     String now = text;
@@ -77,15 +77,15 @@ public final class Fixes {
         refused.add(next.get());
       }
     }
-    return new Fixed(now, fixed);
+    return new FixResult(now, fixed);
   }
 
-  private Optional<Edit> findEdit(Finding finding, LintOutcome judgement, SourceText source) {
+  private Optional<Edit> findEdit(Finding finding, LintOutcome outcome, SourceText source) {
     if (!finding.place().file().equals(file)) {
       return Optional.empty();
     }
     if (finding.rule().equals(InputRules.UNUSED_SUPPRESSION)) {
-      return judgement.unneeded().contains(finding.place())
+      return outcome.unusedSuppressions().contains(finding.place())
           ? removalEdit(finding.place(), source)
           : Optional.empty();
     }

@@ -12,12 +12,13 @@ import java.util.Set;
  *
  * @param isCompiled whether the file compiles; if not, its bundles were not linted
  * @param findings the findings
- * @param unneeded the locations of suppressions and rule overrides that have no effect
+ * @param unusedSuppressions the locations of suppressions and rule overrides that have no effect
  */
-public record LintOutcome(boolean isCompiled, List<Finding> findings, Set<Place> unneeded) {
+public record LintOutcome(
+    boolean isCompiled, List<Finding> findings, Set<Place> unusedSuppressions) {
   public LintOutcome {
     findings = List.copyOf(findings);
-    unneeded = Set.copyOf(unneeded);
+    unusedSuppressions = Set.copyOf(unusedSuppressions);
   }
 
   /**
@@ -33,9 +34,9 @@ public record LintOutcome(boolean isCompiled, List<Finding> findings, Set<Place>
         && isWithin(other.counts());
   }
 
-  private boolean isWithin(Map<String, Integer> bounds) {
+  private boolean isWithin(Map<String, Integer> maxCounts) {
     return counts().entrySet().stream()
-        .allMatch(each -> each.getValue() <= bounds.getOrDefault(each.getKey(), 0));
+        .allMatch(each -> each.getValue() <= maxCounts.getOrDefault(each.getKey(), 0));
   }
 
   /**

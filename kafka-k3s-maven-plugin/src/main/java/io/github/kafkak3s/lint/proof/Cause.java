@@ -4,11 +4,11 @@ package io.github.kafkak3s.lint.proof;
  * The part of a cluster that a failure breaks: either the controller quorum, or the topics that
  * share certain replication settings.
  *
- * @param what a description, such as {@code the quorum} or {@code __consumer_offsets}
+ * @param description a description, such as {@code the quorum} or {@code __consumer_offsets}
  * @param replicas the replication factor of the topics, or 0 for the quorum
  * @param minIsr the {@code min.insync.replicas} of the topics, or 0 for the quorum
  */
-public record Cause(String what, int replicas, int minIsr) {
+public record Cause(String description, int replicas, int minIsr) {
   public static final Cause QUORUM = new Cause("the quorum", 0, 0);
 
   public boolean isQuorum() {

@@ -16,7 +16,7 @@ final class Drain {
   Drain(FailureModel model, Packing packing) {
     this.model = model;
     this.packing = packing;
-    this.left = model.evictable().clone();
+    this.left = model.allowedEvictions().clone();
   }
 
   /**
@@ -26,32 +26,34 @@ final class Drain {
    * @param pods the number of candidate pods in each group
    * @param weight a function that rates the harm of losing a set of pods, as a non-negative number
    */
-  int[] most(int[] pods, ToIntFunction<int[]> weight) {
+  int[] worstEviction(int[] pods, ToIntFunction<int[]> weight) {
     searchEvictions(pods, new int[pods.length], 0, weight);
     return best;
   }
 
-  private void searchEvictions(int[] pods, int[] taken, int kind, ToIntFunction<int[]> weight) {
-    if (kind == pods.length) {
-      if (weight.applyAsInt(taken) > most && packing.fitsOnOneNode(taken)) {
-        most = weight.applyAsInt(taken);
-        best = taken.clone();
+  private void searchEvictions(
+      int[] pods, int[] evictedPods, int groupIndex, ToIntFunction<int[]> weight) {
+    if (groupIndex == pods.length) {
+      if (weight.applyAsInt(evictedPods) > most && packing.fitsOnOneNode(evictedPods)) {
+        most = weight.applyAsInt(evictedPods);
+        best = evictedPods.clone();
       }
       return;
     }
-    int budget = model.kinds().get(kind).budget();
-    int allowed =
-        budget == PodGroup.BOUND ? 0 : budget == PodGroup.FREE ? Integer.MAX_VALUE : left[budget];
-    for (int count = Math.min(pods[kind], allowed); count >= 0; count--) {
-      taken[kind] = count;
+    int budget = model.podGroups().get(groupIndex).budget();
+    int allowed = budget == PodGroup.SEVERAL_BUDGETS
+        ? 0
+        : budget == PodGroup.NO_BUDGET ? Integer.MAX_VALUE : left[budget];
+    for (int count = Math.min(pods[groupIndex], allowed); count >= 0; count--) {
+      evictedPods[groupIndex] = count;
       if (budget >= 0) {
         left[budget] -= count;
       }
-      searchEvictions(pods, taken, kind + 1, weight);
+      searchEvictions(pods, evictedPods, groupIndex + 1, weight);
       if (budget >= 0) {
         left[budget] += count;
       }
     }
-    taken[kind] = 0;
+    evictedPods[groupIndex] = 0;
   }
 }

@@ -9,25 +9,25 @@ import java.util.OptionalInt;
 /**
  * The properties of a Kafka cluster that determine which failures it survives.
  *
- * @param kinds the groups of interchangeable pods, at most 64
+ * @param podGroups the groups of interchangeable pods, at most 64
  * @param topology the Kubernetes nodes and zones that the pods may run on
- * @param rolling the number of pods that a rolling update restarts at once, per workload
- * @param evictable the number of simultaneous evictions that each disruption budget allows
+ * @param maxUnavailable the number of pods that a rolling update restarts at once, per workload
+ * @param allowedEvictions the number of simultaneous evictions that each disruption budget allows
  * @param topics the topics, grouped by replication settings, or empty if they are unknown
  * @param voters the size of the controller quorum, or empty if it is unknown
- * @param isErased whether voters automatically format empty disks, or empty if this is unknown. If
- *     they do, losing a majority of their disks erases the cluster: in a test with three voters,
- *     the two with empty disks elected a leader, and the third truncated its log
+ * @param reformatsEmptyDisks whether voters automatically format empty disks, or empty if this is
+ *     unknown. If they do, losing a majority of their disks erases the cluster: in a test with
+ *     three voters, the two with empty disks elected a leader, and the third truncated its log
  * @param areRacksKnown whether the racks of the brokers are known
  */
 record FailureModel(
-    List<PodGroup> kinds,
+    List<PodGroup> podGroups,
     Topology topology,
-    int[] rolling,
-    int[] evictable,
+    int[] maxUnavailable,
+    int[] allowedEvictions,
     Optional<List<Topics>> topics,
     OptionalInt voters,
-    Optional<Boolean> isErased,
+    Optional<Boolean> reformatsEmptyDisks,
     boolean areRacksKnown) {
 
   /**
@@ -45,7 +45,9 @@ record FailureModel(
       case CONTROL -> voters.isPresent();
       case WRITES, READS -> voters.isPresent() && topics.isPresent();
       case DURABILITY ->
-        topics.isPresent() && isErased.isPresent() && (!isErased.get() || voters.isPresent());
+        topics.isPresent()
+            && reformatsEmptyDisks.isPresent()
+            && (!reformatsEmptyDisks.get() || voters.isPresent());
     };
   }
 
@@ -74,7 +76,7 @@ record FailureModel(
         }
       }
       case DURABILITY -> {
-        if (isErased.orElseThrow()) {
+        if (reformatsEmptyDisks.orElseThrow()) {
           visitQuorumLosses(sets, visitor);
         }
         for (Topics each : topics.orElseThrow()) {
@@ -94,21 +96,21 @@ record FailureModel(
     int all = voters.orElseThrow();
     int majority = all / 2 + 1;
     long bits = 0;
-    for (int kind = 0; kind < kinds.size(); kind++) {
-      bits |= kinds.get(kind).isVoter() ? 1L << kind : 0;
+    for (int kind = 0; kind < podGroups.size(); kind++) {
+      bits |= podGroups.get(kind).isVoter() ? 1L << kind : 0;
     }
     sets.forEachSet(bits, all - majority + 1, pods -> visitor.visit(pods, Cause.QUORUM));
   }
 
   private void visitWithFailedBroker(int[] pods, Cause cause, Visitor visitor) {
     for (int kind = 0; kind < pods.length; kind++) {
-      if (kinds.get(kind).isBroker() && pods[kind] > 0) {
+      if (podGroups.get(kind).isBroker() && pods[kind] > 0) {
         visitor.visit(pods, cause);
         return;
       }
     }
     for (int kind = 0; kind < pods.length; kind++) {
-      if (kinds.get(kind).isBroker()) {
+      if (podGroups.get(kind).isBroker()) {
         pods[kind]++;
         visitor.visit(pods, cause);
         pods[kind]--;
@@ -117,50 +119,52 @@ record FailureModel(
   }
 
   /**
-   * Visits the sets of {@code lost} brokers that may all hold a replica of the same partition.
+   * Visits the sets of {@code lostReplicas} brokers that may all hold a replica of the same
+   * partition.
    *
-   * @param lost the number of replicas that must be lost to break the guarantee
+   * @param lostReplicas the number of replicas that must be lost to break the guarantee
    */
-  private void visitReplicaLosses(SmallestSets sets, Topics each, int lost, Visitor visitor) {
+  private void visitReplicaLosses(
+      SmallestSets sets, Topics topicGroup, int lostReplicas, Visitor visitor) {
     int[] inRack = new int[countRacks()];
     long bits = 0;
-    for (int kind = 0; kind < kinds.size(); kind++) {
-      if (kinds.get(kind).isBroker()) {
+    for (int kind = 0; kind < podGroups.size(); kind++) {
+      if (podGroups.get(kind).isBroker()) {
         bits |= 1L << kind;
-        inRack[kinds.get(kind).rack()] += kinds.get(kind).size();
+        inRack[podGroups.get(kind).rack()] += podGroups.get(kind).size();
       }
     }
-    if (each.replicas() > brokers()) {
-      visitor.visit(new int[kinds.size()], each.cause());
+    if (topicGroup.replicas() > brokers()) {
+      visitor.visit(new int[podGroups.size()], topicGroup.cause());
       return;
     }
-    ReplicaPlacement placement = new ReplicaPlacement(inRack, each.replicas());
+    ReplicaPlacement placement = new ReplicaPlacement(inRack, topicGroup.replicas());
     int[] held = new int[inRack.length];
-    sets.forEachSet(bits, lost, pods -> {
+    sets.forEachSet(bits, lostReplicas, pods -> {
       Arrays.fill(held, 0);
       for (int kind = 0; kind < pods.length; kind++) {
         if (pods[kind] > 0) {
-          held[kinds.get(kind).rack()] += pods[kind];
+          held[podGroups.get(kind).rack()] += pods[kind];
         }
       }
       if (placement.mayHold(held)) {
-        visitor.visit(pods, each.cause());
+        visitor.visit(pods, topicGroup.cause());
       }
     });
   }
 
   /** Returns the number of pods in each group. */
   int[] sizes() {
-    int[] sizes = new int[kinds.size()];
+    int[] sizes = new int[podGroups.size()];
     for (int kind = 0; kind < sizes.length; kind++) {
-      sizes[kind] = kinds.get(kind).size();
+      sizes[kind] = podGroups.get(kind).size();
     }
     return sizes;
   }
 
   int brokers() {
     int brokers = 0;
-    for (PodGroup kind : kinds) {
+    for (PodGroup kind : podGroups) {
       brokers += kind.isBroker() ? kind.size() : 0;
     }
     return brokers;
@@ -168,7 +172,7 @@ record FailureModel(
 
   private int countRacks() {
     int racks = 0;
-    for (PodGroup kind : kinds) {
+    for (PodGroup kind : podGroups) {
       racks = Math.max(racks, kind.isBroker() ? kind.rack() + 1 : 0);
     }
     return racks;

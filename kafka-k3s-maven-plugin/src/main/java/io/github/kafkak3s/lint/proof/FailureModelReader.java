@@ -97,7 +97,7 @@ final class FailureModelReader {
       }
     }
     for (KafkaNode node : cluster.controllers()) {
-      if (node.format().by() == FormatCommand.By.UNKNOWN) {
+      if (node.format().formatter() == FormatCommand.Formatter.UNKNOWN) {
         unknowns.add(new Unresolved(
             node.format().place(),
             "what formats the disks of " + node.workload().displayName()));
@@ -196,10 +196,10 @@ final class FailureModelReader {
   }
 
   private int budgetIndexOf(KafkaNode node) {
-    int found = PodGroup.FREE;
+    int found = PodGroup.NO_BUDGET;
     for (int i = 0; i < budgets.size(); i++) {
       if (budgets.get(i).covers(node.workload(), node.index())) {
-        found = found == PodGroup.FREE ? i : PodGroup.BOUND;
+        found = found == PodGroup.NO_BUDGET ? i : PodGroup.SEVERAL_BUDGETS;
       }
     }
     return found;
@@ -220,10 +220,10 @@ final class FailureModelReader {
     boolean isErased = false;
     for (KafkaNode node : cluster.controllers()) {
       FormatCommand format = node.format();
-      if (format.by() == FormatCommand.By.UNKNOWN) {
+      if (format.formatter() == FormatCommand.Formatter.UNKNOWN) {
         return Optional.empty();
       }
-      isErased |= format.by() != FormatCommand.By.NOTHING
+      isErased |= format.formatter() != FormatCommand.Formatter.NOTHING
           && (format.guard() == Guard.NONE || format.guard() == Guard.OPEN_POLICY);
     }
     return Optional.of(isErased);

@@ -9,16 +9,16 @@ import java.util.stream.Stream;
  *
  * @param size the number of failures. It is 0 if the guarantee is always broken, or if the rolling
  *     update or drain alone breaks it
- * @param planned the pods that a rolling update or drain takes down
- * @param failed the pods lost in each failure
+ * @param restartingPods the pods that a rolling update or drain takes down
+ * @param failedPods the pods lost in each failure
  */
 public record MinimalFailure(
-    int size, List<String> planned, List<List<String>> failed, Cause cause) {
+    int size, List<String> restartingPods, List<List<String>> failedPods, Cause cause) {
   private static final int MAX_NAMES = 6;
 
   public MinimalFailure {
-    planned = List.copyOf(planned);
-    failed = List.copyOf(failed);
+    restartingPods = List.copyOf(restartingPods);
+    failedPods = List.copyOf(failedPods);
   }
 
   /**
@@ -30,7 +30,7 @@ public record MinimalFailure(
   }
 
   public List<String> pods() {
-    return Stream.concat(planned.stream(), failed.stream().flatMap(List::stream))
+    return Stream.concat(restartingPods.stream(), failedPods.stream().flatMap(List::stream))
         .toList();
   }
 
@@ -41,8 +41,8 @@ public record MinimalFailure(
    * @param areDisksLost whether the failed pods also lose their disks
    */
   String describeCondition(Failure failure, boolean areDisksLost) {
-    String names = joinNames(failed.stream().flatMap(List::stream).toList());
-    boolean isOne = pods().size() - planned.size() == 1;
+    String names = joinNames(failedPods.stream().flatMap(List::stream).toList());
+    boolean isOne = pods().size() - restartingPods.size() == 1;
     String fate = areDisksLost
         ? (isOne ? " loses its disk" : " lose their disks")
         : isOne ? " is down" : " are down";
@@ -56,9 +56,10 @@ public record MinimalFailure(
                 : "when %s %ss that run %s fail".formatted(size, failure.reportName(), names);
       case ROLL, DRAIN -> {
         boolean isRoll = failure == Failure.ROLL;
-        String event = planned.isEmpty()
+        String event = restartingPods.isEmpty()
             ? "during " + (isRoll ? "an update" : "a drain")
-            : "while " + (isRoll ? "an update restarts " : "a drain evicts ") + joinNames(planned);
+            : "while " + (isRoll ? "an update restarts " : "a drain evicts ")
+                + joinNames(restartingPods);
         yield size == 0 ? event : event + " and " + names + fate;
       }
     };

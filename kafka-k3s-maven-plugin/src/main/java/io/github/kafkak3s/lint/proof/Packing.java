@@ -25,11 +25,11 @@ final class Packing {
    * Creates a search over a topology.
    *
    * @param topology the Kubernetes nodes and zones that pods may run on
-   * @param all the total number of pods in each pod group of the cluster
+   * @param groupSizes the total number of pods in each pod group of the cluster
    */
-  Packing(Topology topology, int[] all) {
+  Packing(Topology topology, int[] groupSizes) {
     this.topology = topology;
-    this.all = all.clone();
+    this.all = groupSizes.clone();
   }
 
   /** Returns whether any search hit its limit and so may be incomplete. */
@@ -41,12 +41,12 @@ final class Packing {
    * Places the given pods on as few Kubernetes nodes as possible.
    *
    * @param pods the number of pods from each group
-   * @param most the maximum number of nodes to use
+   * @param maxNodes the maximum number of nodes to use
    * @return the pod counts per group for each node, or null if more nodes are needed or the cluster
    *     cannot be scheduled
    */
-  List<int[]> packOntoNodes(int[] pods, int most) {
-    Search search = new Search(pods, -1L, most, false);
+  List<int[]> packOntoNodes(int[] pods, int maxNodes) {
+    Search search = new Search(pods, -1L, maxNodes, false);
     search.placeRemainingPods(0, 0);
     isTruncated |= search.steps < 0;
     return search.best;
@@ -66,13 +66,13 @@ final class Packing {
    * Places the given pods in as few zones as possible. The result has the same form as for
    * {@link #packOntoNodes}.
    */
-  List<int[]> packIntoZones(int[] pods, int most) {
+  List<int[]> packIntoZones(int[] pods, int maxZones) {
     int zones = topology.zones().size();
     if (zones > MAX_ZONES) {
       isTruncated = true;
       return null;
     }
-    for (int count = 0; count <= Math.min(most, zones); count++) {
+    for (int count = 0; count <= Math.min(maxZones, zones); count++) {
       for (int chosen = 0; chosen < 1 << zones; chosen++) {
         List<int[]> held =
             Integer.bitCount(chosen) == count ? packIntoChosenZones(pods, chosen) : null;
@@ -84,12 +84,12 @@ final class Packing {
     return null;
   }
 
-  private List<int[]> packIntoChosenZones(int[] pods, int chosen) {
+  private List<int[]> packIntoChosenZones(int[] pods, int zoneMask) {
     long nodes = 0;
     for (int zone = 0; zone < topology.zones().size(); zone++) {
-      nodes |= (chosen >>> zone & 1) != 0 ? topology.nodesOf(zone) : 0;
+      nodes |= (zoneMask >>> zone & 1) != 0 ? topology.nodesOf(zone) : 0;
     }
-    Search search = new Search(pods, nodes, Topology.ANY_NUMBER, true);
+    Search search = new Search(pods, nodes, Topology.UNLIMITED, true);
     search.placeRemainingPods(0, 0);
     isTruncated |= search.steps < 0;
     if (search.best == null) {
@@ -134,11 +134,11 @@ final class Packing {
      * Creates a search.
      *
      * @param pods the pods to pack onto as few nodes as possible, as counts per group
-     * @param allowed a bit set of the node groups that these pods may use
-     * @param most the maximum number of nodes for these pods
-     * @param isAnyEnough whether to stop at the first solution
+     * @param allowedNodeGroups a bit set of the node groups that these pods may use
+     * @param maxNodes the maximum number of nodes for these pods
+     * @param stopsAtFirstSolution whether to stop at the first solution
      */
-    Search(int[] pods, long allowed, int most, boolean isAnyEnough) {
+    Search(int[] pods, long allowedNodeGroups, int maxNodes, boolean stopsAtFirstSolution) {
       // If the Kubernetes nodes are unknown, leave out the cluster's other pods and assume that
       // they always fit.
       int[] rest = new int[all.length];
@@ -147,9 +147,9 @@ final class Packing {
       }
       this.chosen = sum(pods);
       this.order = new int[chosen + sum(rest)];
-      this.allowed = allowed;
-      this.most = most;
-      this.isAnyEnough = isAnyEnough;
+      this.allowed = allowedNodeGroups;
+      this.most = maxNodes;
+      this.isAnyEnough = stopsAtFirstSolution;
       int next = 0;
       for (int kind = 0; kind < pods.length; kind++) {
         Arrays.fill(order, next, next + pods[kind], kind);
@@ -195,7 +195,7 @@ final class Packing {
     private boolean placeNextPod(int next, int first) {
       int kind = order[next];
       boolean isRepeated = next + 1 != chosen && next + 1 < order.length && order[next + 1] == kind;
-      long nodes = topology.runsOn()[kind] & (next < chosen ? allowed : -1L);
+      long nodes = topology.allowedNodeGroups()[kind] & (next < chosen ? allowed : -1L);
       for (int i = first; i < held.size(); i++) {
         if ((nodes >>> ground.get(i) & 1) != 0 && add(ground.get(i), held.get(i), kind)) {
           boolean isOver = placeRemainingPods(next + 1, isRepeated ? i : 0);
@@ -232,29 +232,29 @@ final class Packing {
     }
 
     /** Adds a pod to a node. Returns false if a scheduling rule forbids it. */
-    private boolean add(int node, int[] pods, int kind) {
+    private boolean add(int node, int[] pods, int groupIndex) {
       int zone = topology.nodes().get(node).zone();
-      if (hasConflictingPod(pods, topology.nodeConflicts()[kind])
-          || zone >= 0 && hasConflictingPod(inZone[zone], topology.zoneConflicts()[kind])) {
+      if (hasConflictingPod(pods, topology.nodeConflicts()[groupIndex])
+          || zone >= 0 && hasConflictingPod(inZone[zone], topology.zoneConflicts()[groupIndex])) {
         return false;
       }
-      pods[kind]++;
+      pods[groupIndex]++;
       boolean isAdmitted = admits(topology.nodeCaps(), pods);
       if (zone >= 0) {
-        inZone[zone][kind]++;
+        inZone[zone][groupIndex]++;
         isAdmitted &= admits(topology.zoneCaps(), inZone[zone]);
       }
       if (!isAdmitted) {
-        removePod(node, pods, kind);
+        removePod(node, pods, groupIndex);
       }
       return isAdmitted;
     }
 
-    private void removePod(int node, int[] pods, int kind) {
+    private void removePod(int node, int[] pods, int groupIndex) {
       int zone = topology.nodes().get(node).zone();
-      pods[kind]--;
+      pods[groupIndex]--;
       if (zone >= 0) {
-        inZone[zone][kind]--;
+        inZone[zone][groupIndex]--;
       }
     }
   }
@@ -267,8 +267,8 @@ final class Packing {
     return sum;
   }
 
-  private static boolean hasConflictingPod(int[] pods, long apart) {
-    for (long left = apart; left != 0; left &= left - 1) {
+  private static boolean hasConflictingPod(int[] pods, long conflictMask) {
+    for (long left = conflictMask; left != 0; left &= left - 1) {
       if (pods[Long.numberOfTrailingZeros(left)] > 0) {
         return true;
       }

@@ -11,8 +11,8 @@ import java.util.List;
  * @param rack the index of the pods' rack. All brokers without a rack share one index
  * @param workload the index of the pods' workload
  * @param isVolatile whether data is lost when a pod is deleted, as with an emptyDir
- * @param budget the index of the disruption budget that selects the pods, or {@link #FREE} if no
- *     budget does, or {@link #BOUND} if several budgets do
+ * @param budget the index of the disruption budget that selects the pods, or {@link #NO_BUDGET} if
+ *     no budget does, or {@link #SEVERAL_BUDGETS} if several budgets do
  */
 record PodGroup(
     List<String> pods,
@@ -26,13 +26,13 @@ record PodGroup(
    * The budget index for pods that no disruption budget selects. A drain can evict all such pods at
    * once.
    */
-  static final int FREE = -1;
+  static final int NO_BUDGET = -1;
 
   /**
    * The budget index for pods that several disruption budgets select. Kubernetes refuses to evict
    * such pods.
    */
-  static final int BOUND = -2;
+  static final int SEVERAL_BUDGETS = -2;
 
   PodGroup {
     pods = List.copyOf(pods);

@@ -25,41 +25,41 @@ import java.util.function.Function;
  *
  * @param file the file of the cluster's first workload, or the overlay kustomization that builds
  *     that workload
- * @param cluster the namespace (if specified) and name of that workload, such as {@code
- *     kafka/kafka}
+ * @param cluster the namespace (if specified) and name of that workload, such as
+ *     {@code kafka/kafka}
  * @param brokers the number of brokers
  * @param controllers the number of controllers
- * @param others the number of pods with unknown roles
+ * @param unknownRolePods the number of pods with unknown roles
  * @param isForAllTopics whether existing topics get the same replication factor as new topics
  * @param waitsForReplicas whether updates and drains wait until a restarted broker is in sync
- * @param keys the OAuth JWKS URL that brokers must reach at startup, or an empty string
+ * @param jwksUrl the OAuth JWKS URL that brokers must reach at startup, or an empty string
  * @param blockers the effect of lint errors on the cluster, such as {@code does not start
  *     (KK5001)}, or an empty string
- * @param gap the reason why no proof is possible, or an empty string
- * @param breaks the smallest failures that break each guarantee, or an empty map if no proof is
- *     possible
+ * @param unprovableReason the reason why no proof is possible, or an empty string
+ * @param smallestFailures the smallest failures that break each guarantee, or an empty map if no
+ *     proof is possible
  */
 public record Proof(
     String file,
     String cluster,
     int brokers,
     int controllers,
-    int others,
+    int unknownRolePods,
     boolean isForAllTopics,
     boolean waitsForReplicas,
-    String keys,
+    String jwksUrl,
     String blockers,
-    String gap,
-    Map<Promise, Map<Failure, MinimalFailure>> breaks) {
+    String unprovableReason,
+    Map<Promise, Map<Failure, MinimalFailure>> smallestFailures) {
   private static final String SCOPE =
       "this holds for topics created from now on: existing ones keep their replicas";
 
-  private static final String KEYS = "sasl.oauthbearer.jwks.endpoint.url";
+  private static final String JWKS_URL_PROPERTY = "sasl.oauthbearer.jwks.endpoint.url";
 
-  private static final String TOO_MANY = "it has more than 64 kinds of pods or nodes";
+  private static final String TOO_MANY_GROUPS = "it has more than 64 kinds of pods or nodes";
 
   public Proof {
-    breaks = Collections.unmodifiableMap(breaks);
+    smallestFailures = Collections.unmodifiableMap(smallestFailures);
   }
 
   /** Returns the proofs for a bundle's clusters, assuming that each cluster starts. */
@@ -114,27 +114,27 @@ public record Proof(
         cluster.nodesWithUnknownRoles().size(),
         bundle.replicatesTopics(cluster),
         cluster.brokers().stream().allMatch(InSyncProbe::isUsedBy),
-        keys(cluster),
+        findJwksUrl(cluster),
         blockers,
-        model.isPresent() ? "" : gap.orElse(TOO_MANY),
-        model.isPresent() ? breaks(model.get()) : Map.of());
+        model.isPresent() ? "" : gap.orElse(TOO_MANY_GROUPS),
+        model.isPresent() ? computeSmallestFailures(model.get()) : Map.of());
   }
 
   private static boolean isInSameDirectory(K8sObject one, K8sObject other) {
     return FileNames.directory(one.file()).equals(FileNames.directory(other.file()));
   }
 
-  private static String keys(KafkaCluster cluster) {
+  private static String findJwksUrl(KafkaCluster cluster) {
     return cluster.brokers().stream()
         .flatMap(node -> node.declared().all().stream())
-        .filter(option -> option.isWritten() && option.name().endsWith(KEYS))
+        .filter(option -> option.isExplicit() && option.name().endsWith(JWKS_URL_PROPERTY))
         .flatMap(option -> option.value().stream())
         .filter(url -> url.startsWith("http"))
         .findFirst()
         .orElse("");
   }
 
-  static Map<Promise, Map<Failure, MinimalFailure>> breaks(FailureModel model) {
+  static Map<Promise, Map<Failure, MinimalFailure>> computeSmallestFailures(FailureModel model) {
     Map<Promise, Map<Failure, MinimalFailure>> breaks = new EnumMap<>(Promise.class);
     for (Promise promise : Promise.values()) {
       breaks.put(promise, Prover.findSmallestFailures(model, promise));
@@ -147,7 +147,7 @@ public record Proof(
    * unknown.
    */
   public Optional<MinimalFailure> smallestFailure(Promise promise, Failure failure) {
-    return Optional.ofNullable(breaks.getOrDefault(promise, Map.of()).get(failure));
+    return Optional.ofNullable(smallestFailures.getOrDefault(promise, Map.of()).get(failure));
   }
 
   /**
@@ -163,14 +163,14 @@ public record Proof(
    * Adds caveats about existing topics and the OAuth provider if they apply.
    */
   public List<String> describeFailures() {
-    List<String> sentences = new ArrayList<>(ProofSentences.describeFailures(breaks));
+    List<String> sentences = new ArrayList<>(ProofSentences.describeFailures(smallestFailures));
     if (brokers > 1
         && !isForAllTopics
-        && !breaks.getOrDefault(Promise.WRITES, Map.of()).isEmpty()) {
+        && !smallestFailures.getOrDefault(Promise.WRITES, Map.of()).isEmpty()) {
       sentences.add(SCOPE);
     }
-    if (!keys.isEmpty()) {
-      sentences.add("no broker starts while the OAuth token provider is unreachable: " + keys);
+    if (!jwksUrl.isEmpty()) {
+      sentences.add("no broker starts while the OAuth token provider is unreachable: " + jwksUrl);
     }
     return List.copyOf(sentences);
   }

@@ -31,12 +31,13 @@ final class ProofSentences {
    * Describes the smallest pod failure that breaks each guarantee. Another type of failure, such as
    * a node failure, is described only if it breaks the guarantee with fewer failures.
    */
-  static List<String> describeFailures(Map<Promise, Map<Failure, MinimalFailure>> breaks) {
+  static List<String> describeFailures(
+      Map<Promise, Map<Failure, MinimalFailure>> smallestFailures) {
     List<String> sentences = new ArrayList<>();
     for (Failure failure : Failure.values()) {
       Map<String, List<Promise>> together = new LinkedHashMap<>();
       Map<Promise, String> alone = new EnumMap<>(Promise.class);
-      breaks.forEach((promise, found) -> {
+      smallestFailures.forEach((promise, found) -> {
         if (isReported(failure, found)) {
           MinimalFailure smallest = found.get(failure);
           if (promise == Promise.DURABILITY) {
@@ -61,12 +62,12 @@ final class ProofSentences {
    * returns an empty string, because the sentence already names the quorum's pods.
    */
   private static String affectedTopicsSuffix(MinimalFailure smallest) {
-    return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().what() + ")";
+    return smallest.cause().isQuorum() ? "" : " (" + smallest.cause().description() + ")";
   }
 
-  private static boolean isReported(Failure failure, Map<Failure, MinimalFailure> found) {
-    MinimalFailure pods = found.get(Failure.POD);
-    MinimalFailure smallest = found.get(failure);
+  private static boolean isReported(Failure failure, Map<Failure, MinimalFailure> failuresByType) {
+    MinimalFailure pods = failuresByType.get(Failure.POD);
+    MinimalFailure smallest = failuresByType.get(failure);
     if (smallest == null || pods == null || failure == Failure.POD) {
       // A guarantee that is broken without any failure gets no sentence here, because the report's
       // headline already states it.
@@ -81,8 +82,8 @@ final class ProofSentences {
       // nodes must fail to break the guarantee.
       case ZONE ->
         smallest.size() < pods.size()
-            && (found.get(Failure.NODE) == null
-                || smallest.size() < found.get(Failure.NODE).size());
+            && (failuresByType.get(Failure.NODE) == null
+                || smallest.size() < failuresByType.get(Failure.NODE).size());
       // Skip a node failure that involves the same pods as the pod failure. Pods that may share a
       // Kubernetes node are reported once, not for each guarantee.
       default ->

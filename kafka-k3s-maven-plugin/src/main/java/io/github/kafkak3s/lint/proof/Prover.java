@@ -63,8 +63,8 @@ final class Prover {
     recordNodeFailures(pods, total, cause);
     recordZoneFailures(pods, cause);
     recordPlannedDowntime(Failure.ROLL, pods, total, podsDownInRollingUpdate(pods), cause);
-    int[] drained =
-        new Drain(model, packing).most(pods, away -> Packing.sum(podsCountedAsLost(away, cause)));
+    int[] drained = new Drain(model, packing)
+        .worstEviction(pods, away -> Packing.sum(podsCountedAsLost(away, cause)));
     if (drained != null) {
       recordPlannedDowntime(Failure.DRAIN, pods, total, drained, cause);
     }
@@ -84,10 +84,10 @@ final class Prover {
 
   /**
    * Returns the largest failure count that is smaller than the smallest count found so far. There
-   * is no limit if {@code known} is null.
+   * is no limit if {@code bestCount} is null.
    */
-  private static int maxImprovingCount(Integer known) {
-    return known == null ? Topology.ANY_NUMBER : known - 1;
+  private static int maxImprovingCount(Integer bestCount) {
+    return bestCount == null ? Topology.UNLIMITED : bestCount - 1;
   }
 
   private void recordNodeFailures(int[] pods, int total, Cause cause) {
@@ -129,8 +129,8 @@ final class Prover {
 
   /** Records how many more pods must fail while a rolling update or drain has taken others down. */
   private void recordPlannedDowntime(
-      Failure failure, int[] pods, int total, int[] away, Cause cause) {
-    int[] planned = podsCountedAsLost(away, cause);
+      Failure failure, int[] pods, int total, int[] downPods, Cause cause) {
+    int[] planned = podsCountedAsLost(downPods, cause);
     int count = Packing.sum(planned);
     int[] rest = pods.clone();
     for (int kind = 0; kind < rest.length; kind++) {
@@ -149,11 +149,12 @@ final class Prover {
    * only the records that were acknowledged while it was down, and those records are on at least
    * {@code min.insync.replicas} other brokers. A voter still has its log when it returns.
    */
-  private int[] podsCountedAsLost(int[] away, Cause cause) {
-    int[] missing = away.clone();
+  private int[] podsCountedAsLost(int[] downPods, Cause cause) {
+    int[] missing = downPods.clone();
     int mayLack = cause.replicas() - cause.minIsr();
     for (int kind = 0; kind < missing.length; kind++) {
-      boolean isKept = promise == Promise.DURABILITY && !model.kinds().get(kind).isVolatile();
+      boolean isKept =
+          promise == Promise.DURABILITY && !model.podGroups().get(kind).isVolatile();
       if (isKept) {
         missing[kind] = Math.min(missing[kind], mayLack);
         mayLack -= missing[kind];
@@ -164,10 +165,10 @@ final class Prover {
 
   /** Returns the subset of the given pods that a rolling update can take down at once. */
   private int[] podsDownInRollingUpdate(int[] pods) {
-    int[] left = model.rolling().clone();
+    int[] left = model.maxUnavailable().clone();
     int[] rolled = new int[pods.length];
     for (int kind = 0; kind < pods.length; kind++) {
-      int workload = model.kinds().get(kind).workload();
+      int workload = model.podGroups().get(kind).workload();
       rolled[kind] = Math.min(pods[kind], left[workload]);
       left[workload] -= rolled[kind];
     }
@@ -202,7 +203,7 @@ final class Prover {
     List<String> names = new ArrayList<>();
     for (int kind = 0; kind < pods.length; kind++) {
       for (int i = 0; i < pods[kind]; i++) {
-        names.add(model.kinds().get(kind).pods().get(next[kind]++));
+        names.add(model.podGroups().get(kind).pods().get(next[kind]++));
       }
     }
     return names;

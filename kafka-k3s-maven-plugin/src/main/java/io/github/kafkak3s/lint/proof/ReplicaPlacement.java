@@ -48,15 +48,15 @@ final class ReplicaPlacement {
   /**
    * Returns whether one partition may have at least the given number of replicas in each rack.
    *
-   * @param inRack the number of replicas per rack
+   * @param replicasPerRack the number of replicas per rack
    */
-  boolean mayHold(int[] inRack) {
+  boolean mayHold(int[] replicasPerRack) {
     int ofLastRound = 0;
-    for (int rack = 0; rack < inRack.length; rack++) {
-      if (inRack[rack] > most[rack]) {
+    for (int rack = 0; rack < replicasPerRack.length; rack++) {
+      if (replicasPerRack[rack] > most[rack]) {
         return false;
       }
-      ofLastRound += inRack[rack] == lastRound ? 1 : 0;
+      ofLastRound += replicasPerRack[rack] == lastRound ? 1 : 0;
     }
     return ofLastRound <= last;
   }

@@ -30,28 +30,29 @@ final class SmallestSets {
   /**
    * Visits every set of the given size. The array passed to the visitor is reused.
    *
-   * @param kinds a bit set of the groups to choose from
+   * @param groupMask a bit set of the groups to choose from
    * @param total the number of pods in each set
    */
-  void forEachSet(long kinds, int total, Consumer<int[]> visitor) {
-    forEachSet(kinds, total, 0, new int[sizes.length], visitor);
+  void forEachSet(long groupMask, int total, Consumer<int[]> visitor) {
+    forEachSet(groupMask, total, 0, new int[sizes.length], visitor);
   }
 
-  private void forEachSet(long kinds, int total, int kind, int[] pods, Consumer<int[]> visitor) {
+  private void forEachSet(
+      long groupMask, int total, int groupIndex, int[] pods, Consumer<int[]> visitor) {
     if (total == 0) {
       if (--left >= 0) {
         visitor.accept(pods);
       }
       return;
     }
-    if (kind == sizes.length || left < 0) {
+    if (groupIndex == sizes.length || left < 0) {
       return;
     }
-    int most = (kinds >>> kind & 1) == 0 ? 0 : Math.min(sizes[kind], total);
+    int most = (groupMask >>> groupIndex & 1) == 0 ? 0 : Math.min(sizes[groupIndex], total);
     for (int count = most; count >= 0; count--) {
-      pods[kind] = count;
-      forEachSet(kinds, total - count, kind + 1, pods, visitor);
+      pods[groupIndex] = count;
+      forEachSet(groupMask, total - count, groupIndex + 1, pods, visitor);
     }
-    pods[kind] = 0;
+    pods[groupIndex] = 0;
   }
 }

@@ -37,30 +37,33 @@ public record Topics(String name, int replicas, int minIsr) {
    * The share group state topic is omitted, because only share consumers need it.
    *
    * <p>Explicitly created topics use the controller's default replication factor, and auto-created
-   * topics use the broker's. With Eligible Leader Replicas, the controllers' {@code
-   * min.insync.replicas} applies. Before Kafka 4.1, the partition leader's value applies.
+   * topics use the broker's. With Eligible Leader Replicas, the controllers'
+   * {@code min.insync.replicas} applies. Before Kafka 4.1, the partition leader's value applies.
    *
-   * @param kept the {@code min.insync.replicas} in effect on the running cluster, which overrides
-   *     the manifests
+   * @param runningMinIsr the {@code min.insync.replicas} in effect on the running cluster, which
+   *     overrides the manifests
    */
-  public static Optional<List<Topics>> of(KafkaCluster cluster, Optional<Integer> kept) {
-    return of(cluster, kept, List.of(), true);
+  public static Optional<List<Topics>> of(KafkaCluster cluster, Optional<Integer> runningMinIsr) {
+    return of(cluster, runningMinIsr, List.of(), true);
   }
 
   /**
    * Returns the default and internal topics, plus the topics that the bundle creates with their own
    * settings.
    *
-   * @param made the commands that create topics in this cluster
+   * @param topicCalls the commands that create topics in this cluster
    * @param hasDefaults whether any topic uses the default replication factor
    */
   static Optional<List<Topics>> of(
-      KafkaCluster cluster, Optional<Integer> kept, List<TopicCall> made, boolean hasDefaults) {
-    Optional<Integer> least = kept.isPresent() ? kept : declaredMinIsr(cluster);
+      KafkaCluster cluster,
+      Optional<Integer> runningMinIsr,
+      List<TopicCall> topicCalls,
+      boolean hasDefaults) {
+    Optional<Integer> least = runningMinIsr.isPresent() ? runningMinIsr : declaredMinIsr(cluster);
     Optional<List<Topics>> topics =
         least.isPresent() ? of(cluster, least.get(), hasDefaults) : Optional.empty();
     if (topics.isPresent()) {
-      for (TopicCall call : made) {
+      for (TopicCall call : topicCalls) {
         long replicas = call.factor()
             .orElse(call.minIsr().isPresent() ? (long) topics.get().get(0).replicas() : 0L);
         // Skip topics with a replication factor above the broker count. Kafka rejects them, and
@@ -148,13 +151,13 @@ public record Topics(String name, int replicas, int minIsr) {
   }
 
   /** Adds a group of topics unless the list already has a group with the same settings. */
-  private static void addIfDistinct(Topics one, List<Topics> topics) {
+  private static void addIfDistinct(Topics candidate, List<Topics> topics) {
     for (Topics known : topics) {
-      if (known.replicas == one.replicas && known.minIsr == one.minIsr) {
+      if (known.replicas == candidate.replicas && known.minIsr == candidate.minIsr) {
         return;
       }
     }
-    topics.add(one);
+    topics.add(candidate);
   }
 
   private static Optional<Long> readReplicaCount(Options options, String name) {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param zones the zone names
  * @param isKnown whether the Kubernetes nodes are known. If not, only the pods' own constraints are
  *     modelled
- * @param runsOn for each pod group, a bit set of the node groups that it can run on
+ * @param allowedNodeGroups for each pod group, a bit set of the node groups that it can run on
  * @param nodeConflicts for each pod group, a bit set of the pod groups that it cannot share a node
  *     with, possibly including itself
  * @param zoneConflicts for each pod group, a bit set of the pod groups that it cannot share a zone
@@ -21,13 +21,13 @@ record Topology(
     List<NodeGroup> nodes,
     List<String> zones,
     boolean isKnown,
-    long[] runsOn,
+    long[] allowedNodeGroups,
     long[] nodeConflicts,
     long[] zoneConflicts,
     List<Cap> nodeCaps,
     List<Cap> zoneCaps) {
   /** An unlimited count. */
-  static final int ANY_NUMBER = Integer.MAX_VALUE;
+  static final int UNLIMITED = Integer.MAX_VALUE;
 
   /**
    * A group of equivalent Kubernetes nodes.
@@ -40,16 +40,16 @@ record Topology(
   /**
    * A limit on how many pods of certain groups may share a node or zone.
    *
-   * @param kinds a bit set of the pod groups
-   * @param most the maximum number of pods
+   * @param groupMask a bit set of the pod groups
+   * @param maxPods the maximum number of pods
    */
-  record Cap(long kinds, int most) {
+  record Cap(long groupMask, int maxPods) {
     boolean admits(int[] pods) {
       int count = 0;
-      for (long left = kinds; left != 0; left &= left - 1) {
+      for (long left = groupMask; left != 0; left &= left - 1) {
         count += pods[Long.numberOfTrailingZeros(left)];
       }
-      return count <= most;
+      return count <= maxPods;
     }
   }
 
@@ -62,8 +62,8 @@ record Topology(
   }
 
   /** Returns whether every node that accepts a pod group is in a known zone. */
-  boolean isInZones(int kind) {
-    for (long left = runsOn[kind]; left != 0; left &= left - 1) {
+  boolean isInZones(int groupIndex) {
+    for (long left = allowedNodeGroups[groupIndex]; left != 0; left &= left - 1) {
       if (nodes.get(Long.numberOfTrailingZeros(left)).zone() < 0) {
         return false;
       }

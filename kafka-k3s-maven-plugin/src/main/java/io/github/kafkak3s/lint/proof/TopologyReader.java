@@ -14,7 +14,7 @@ import java.util.Set;
  * Builds the scheduling topology of a Kafka cluster from its workloads and the Kubernetes nodes.
  */
 final class TopologyReader {
-  private static final String ELSEWHERE = "";
+  private static final String UNSPECIFIED = "";
 
   private final List<Workload> workloads;
   private final List<NodeAffinity> affinities;
@@ -29,29 +29,29 @@ final class TopologyReader {
    * Creates a reader.
    *
    * @param workloads the workloads that create the cluster's pods
-   * @param known the schedulable Kubernetes nodes, or empty if unknown
+   * @param knownNodes the schedulable Kubernetes nodes, or empty if unknown
    */
-  TopologyReader(List<Workload> workloads, Optional<List<KubernetesNode>> known) {
+  TopologyReader(List<Workload> workloads, Optional<List<KubernetesNode>> knownNodes) {
     this.workloads = workloads;
     this.affinities = new ArrayList<>();
     for (Workload workload : workloads) {
       affinities.add(NodeAffinity.of(workload));
     }
-    this.nodes = known.orElse(List.of());
-    this.isKnown = known.isPresent();
+    this.nodes = knownNodes.orElse(List.of());
+    this.isKnown = knownNodes.isPresent();
     Set<String> names = new LinkedHashSet<>();
     for (KubernetesNode node : nodes) {
-      names.add(node.zone().orElse(ELSEWHERE));
+      names.add(node.zone().orElse(UNSPECIFIED));
     }
     for (NodeAffinity affinity : affinities) {
       names.addAll(affinity.zones().orElse(Set.of()));
     }
-    names.remove(ELSEWHERE);
+    names.remove(UNSPECIFIED);
     this.zones = List.copyOf(names);
   }
 
   /** Returns the topology for the given pod groups, or empty if there are too many node groups. */
-  Optional<Topology> read(List<PodGroup> kinds) {
+  Optional<Topology> read(List<PodGroup> podGroups) {
     Map<Group, List<KubernetesNode>> groups = groupNodes();
     if (groups.size() > Long.SIZE) {
       return Optional.empty();
@@ -60,17 +60,17 @@ final class TopologyReader {
     for (Map.Entry<Group, List<KubernetesNode>> each : groups.entrySet()) {
       int members = each.getValue().size();
       grounds.add(new Topology.NodeGroup(
-          zones.indexOf(each.getKey().zone()), members == 0 ? Topology.ANY_NUMBER : members));
+          zones.indexOf(each.getKey().zone()), members == 0 ? Topology.UNLIMITED : members));
     }
-    int count = kinds.size();
+    int count = podGroups.size();
     long[] runsOn = new long[count];
     long[] byNode = new long[count];
     long[] byZone = new long[count];
     for (int kind = 0; kind < count; kind++) {
-      int workload = kinds.get(kind).workload();
+      int workload = podGroups.get(kind).workload();
       runsOn[kind] = acceptingNodeGroups(affinities.get(workload), groups);
       for (int other = 0; other < count; other++) {
-        int others = kinds.get(other).workload();
+        int others = podGroups.get(other).workload();
         byNode[kind] |= haveAntiAffinity(workload, others, NodeAffinity.HOST) ? 1L << other : 0;
         byZone[kind] |= haveAntiAffinity(workload, others, NodeAffinity.ZONE) ? 1L << other : 0;
       }
@@ -82,8 +82,8 @@ final class TopologyReader {
         runsOn,
         byNode,
         byZone,
-        spreadLimits(kinds, NodeAffinity.HOST, nodes.size()),
-        spreadLimits(kinds, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
+        spreadLimits(podGroups, NodeAffinity.HOST, nodes.size()),
+        spreadLimits(podGroups, NodeAffinity.ZONE, isKnown ? zones.size() : 0)));
   }
 
   /** Groups the Kubernetes nodes. An empty group represents any number of unknown nodes. */
@@ -94,13 +94,13 @@ final class TopologyReader {
     }
     Map<Group, List<KubernetesNode>> groups = new LinkedHashMap<>();
     for (KubernetesNode node : nodes) {
-      Group group = new Group(node.zone().orElse(ELSEWHERE), byName ? node.name() : ELSEWHERE);
+      Group group = new Group(node.zone().orElse(UNSPECIFIED), byName ? node.name() : UNSPECIFIED);
       groups.computeIfAbsent(group, each -> new ArrayList<>()).add(node);
     }
     for (NodeAffinity affinity : affinities) {
       if (!affinity.admitsAny(nodes)) {
-        for (String zone : affinity.zones().orElse(Set.of(ELSEWHERE))) {
-          groups.putIfAbsent(new Group(zone, ELSEWHERE), List.of());
+        for (String zone : affinity.zones().orElse(Set.of(UNSPECIFIED))) {
+          groups.putIfAbsent(new Group(zone, UNSPECIFIED), List.of());
         }
       }
     }
@@ -138,7 +138,7 @@ final class TopologyReader {
    *
    * @param domains the number of nodes or zones, or 0 if unknown
    */
-  private List<Topology.Cap> spreadLimits(List<PodGroup> kinds, String key, int domains) {
+  private List<Topology.Cap> spreadLimits(List<PodGroup> podGroups, String key, int domains) {
     List<Topology.Cap> caps = new ArrayList<>();
     for (int workload = 0; workload < workloads.size() && domains > 0; workload++) {
       for (AntiAffinity.Spread spread :
@@ -148,7 +148,7 @@ final class TopologyReader {
         boolean isPlain = affinities.get(workload).zones().isEmpty()
             && affinities.get(workload).nodes().isEmpty();
         if (isPlain && spread.key().equals(key)) {
-          Optional<Topology.Cap> cap = spreadLimit(kinds, workload, spread, domains);
+          Optional<Topology.Cap> cap = spreadLimit(podGroups, workload, spread, domains);
           if (cap.isPresent() && !caps.contains(cap.get())) {
             caps.add(cap.get());
           }
@@ -164,20 +164,20 @@ final class TopologyReader {
    * scheduled later.
    */
   private Optional<Topology.Cap> spreadLimit(
-      List<PodGroup> kinds, int workload, AntiAffinity.Spread spread, int domains) {
+      List<PodGroup> podGroups, int workload, AntiAffinity.Spread spread, int domains) {
     if (!spread.pods().matches(workloads.get(workload).podLabels())) {
       return Optional.empty();
     }
     long bits = 0;
     int own = 0;
     long counted = 0;
-    for (int kind = 0; kind < kinds.size(); kind++) {
-      Workload each = workloads.get(kinds.get(kind).workload());
-      if (kinds.get(kind).workload() == workload) {
+    for (int kind = 0; kind < podGroups.size(); kind++) {
+      Workload each = workloads.get(podGroups.get(kind).workload());
+      if (podGroups.get(kind).workload() == workload) {
         bits |= 1L << kind;
-        own += kinds.get(kind).size();
+        own += podGroups.get(kind).size();
       }
-      counted += spread.pods().matches(each.podLabels()) ? kinds.get(kind).size() : 0;
+      counted += spread.pods().matches(each.podLabels()) ? podGroups.get(kind).size() : 0;
     }
     long most = (counted + (domains - 1L) * spread.skew()) / domains;
     return most >= own ? Optional.empty() : Optional.of(new Topology.Cap(bits, (int) most));

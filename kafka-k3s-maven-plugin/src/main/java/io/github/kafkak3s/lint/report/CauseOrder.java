@@ -25,7 +25,7 @@ final class CauseOrder {
    * The startup phases in order: objects are applied, the image initializes, Kafka starts, the
    * quorum forms.
    */
-  private static final List<Area> STEPS =
+  private static final List<Area> STARTUP_PHASES =
       List.of(Area.REFERENCES, Area.IMAGE, Area.OPTIONS, Area.QUORUM);
 
   private final Map<String, Finding> causes = new HashMap<>();
@@ -36,7 +36,7 @@ final class CauseOrder {
    * are ranked together.
    */
   private record Tree(List<Finding> findings, Severity severity, Impact impact) {
-    static Tree of(List<Finding> findings, Map<String, Impact> ofObjects) {
+    static Tree of(List<Finding> findings, Map<String, Impact> impactsByObject) {
       Finding worst = findings.stream()
           .min(Comparator.comparing(Finding::severity).thenComparing(Tree::impact))
           .orElseThrow();
@@ -47,7 +47,7 @@ final class CauseOrder {
           findings,
           worst.severity(),
           impact == Impact.REJECTED && !worst.identity().object().isEmpty()
-              ? ofObjects.get(worst.identity().object())
+              ? impactsByObject.get(worst.identity().object())
               : impact);
     }
 
@@ -68,8 +68,8 @@ final class CauseOrder {
 
     int startupPhase() {
 
-      int step = STEPS.indexOf(Area.of(root().rule().id()));
-      return step < 0 ? STEPS.size() : step;
+      int step = STARTUP_PHASES.indexOf(Area.of(root().rule().id()));
+      return step < 0 ? STARTUP_PHASES.size() : step;
     }
   }
 
@@ -123,8 +123,8 @@ final class CauseOrder {
    * Builds a lookup key from a rule ID and a finding's directory, so that a cause is looked up in
    * the same bundle first.
    */
-  private static String key(String ruleId, Finding near) {
-    String file = near.place().file();
+  private static String key(String ruleId, Finding finding) {
+    String file = finding.place().file();
     return ruleId + " " + file.substring(0, file.lastIndexOf('/') + 1);
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  * in actions/toolkit), so only the ten most important findings of each severity are written.
  */
 public final class GitHubCommands {
-  private static final int MAX_OF_EACH = 10;
+  private static final int MAX_PER_SEVERITY = 10;
 
   private GitHubCommands() {}
 
@@ -25,7 +25,7 @@ public final class GitHubCommands {
       findings.stream()
           .filter(finding -> finding.severity() == severity)
           .filter(finding -> finding.impact() != Impact.NONE)
-          .limit(MAX_OF_EACH)
+          .limit(MAX_PER_SEVERITY)
           .forEach(finding -> lines.add(formatCommand(finding, tool)));
     }
     return lines;

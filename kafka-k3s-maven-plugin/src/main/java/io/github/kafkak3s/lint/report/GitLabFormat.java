@@ -36,10 +36,10 @@ final class GitLabFormat {
    * duplicates.
    */
   private static String fingerprint(Finding finding, Tool tool) {
-    return tool.checkout().isEmpty()
+    return tool.repositoryPrefix().isEmpty()
         ? finding.identity().fingerprint()
         : new Checksum()
-            .add(tool.checkout())
+            .add(tool.repositoryPrefix())
             .add(finding.identity().fingerprint())
             .hex()
             .substring(0, 32);

@@ -27,7 +27,7 @@ final class JsonFormat {
     Map<String, Object> summary = new LinkedHashMap<>();
     report.counts().forEach((severity, count) -> summary.put(severity.label() + "s", count));
     summary.putAll(Json.object(
-        "causes", report.causes(),
+        "causes", report.rootCauseCount(),
         "suppressed", report.suppressed(),
         "baselined", report.baselined(),
         "files", report.files(),
@@ -45,7 +45,7 @@ final class JsonFormat {
 
   private static Map<String, Object> proofToJson(Proof proof, Tool tool) {
     Map<String, Object> promises = new LinkedHashMap<>();
-    for (Promise promise : proof.breaks().keySet()) {
+    for (Promise promise : proof.smallestFailures().keySet()) {
       Map<String, Object> failures = new LinkedHashMap<>();
       for (Failure failure : Failure.values()) {
         Optional<MinimalFailure> smallest = proof.smallestFailure(promise, failure);
@@ -59,16 +59,16 @@ final class JsonFormat {
         "cluster", proof.cluster(),
         "brokers", proof.brokers(),
         "controllers", proof.controllers(),
-        "gap", proof.gap(),
+        "gap", proof.unprovableReason(),
         "promises", promises);
   }
 
   private static Map<String, Object> failureToJson(MinimalFailure smallest) {
     return Json.object(
         "survived", smallest.toleratedFailures(),
-        "planned", smallest.planned(),
-        "failed", smallest.failed(),
-        "cause", smallest.cause().what());
+        "planned", smallest.restartingPods(),
+        "failed", smallest.failedPods(),
+        "cause", smallest.cause().description());
   }
 
   private static Map<String, Object> findingToJson(Finding finding, Tool tool) {

@@ -29,7 +29,7 @@ public final class LintConsole {
   /**
    * The number of findings that are shown with their consequence and help in a shortened report.
    */
-  private static final int MAX_FIRST = 3;
+  private static final int MAX_WITH_ADVICE = 3;
 
   /** The maximum number of lines in a shortened report. */
   private static final int MAX_BRIEF_LINES = 20;
@@ -40,7 +40,7 @@ public final class LintConsole {
   /**
    * The maximum number of additional locations that are listed for a group of identical findings.
    */
-  private static final int MAX_ALIKE = 5;
+  private static final int MAX_EXTRA_LOCATIONS = 5;
 
   private final LintReport report;
   private final FindingText text;
@@ -80,16 +80,16 @@ public final class LintConsole {
    * @param sources a function that returns the content of a file, given the file name in a source
    *     location
    * @param showsAll whether to show info findings and the details of every finding
-   * @param details the command that shows the full report
+   * @param detailsCommand the command that shows the full report
    */
   public LintConsole(
       LintReport report,
       String prefix,
       Function<String, Optional<String>> sources,
       boolean showsAll,
-      String details) {
+      String detailsCommand) {
     this.report = report;
-    this.details = details;
+    this.details = detailsCommand;
     this.text = new FindingText(prefix, sources);
     this.showsAll = showsAll;
     // If warnings fail the build, show all of them.
@@ -103,7 +103,7 @@ public final class LintConsole {
     Collection<List<Finding>> groups = groupFindingsBy(Key::of);
     this.isBrief = !showsAll && groups.size() > MAX_DETAILED;
     if (isBrief) {
-      addBriefly();
+      addBriefReport();
     } else {
       groups.stream().limit(MAX_SHOWN).forEach(this::add);
     }
@@ -144,7 +144,7 @@ public final class LintConsole {
    * Adds one console line for each rule that reports a root cause. The line also lists the rules
    * whose findings result from that cause.
    */
-  private void addBriefly() {
+  private void addBriefReport() {
     int groups = 0;
     for (List<Finding> group : groupFindingsBy(finding -> Key.ofRule(order.root(finding)))) {
       if (lines.size() >= MAX_BRIEF_LINES) {
@@ -163,7 +163,7 @@ public final class LintConsole {
           text.formatFirstLine(first)
               + andMoreSuffix(same - 1)
               + (consequences.isEmpty() ? "" : "; causes " + consequences));
-      if (groups++ < MAX_FIRST) {
+      if (groups++ < MAX_WITH_ADVICE) {
         text.adviceLines(first).forEach(line -> add(first, line));
       }
       // Always show an error caused by a warning, because it fails the build.
@@ -186,7 +186,7 @@ public final class LintConsole {
     Map<Boolean, List<Finding>> others = group.stream()
         .skip(1)
         .collect(Collectors.partitioningBy(finding -> finding.message().equals(first.message())));
-    addPlaces(others.get(true));
+    addLocations(others.get(true));
     addOthers(others.get(false));
   }
 
@@ -198,27 +198,30 @@ public final class LintConsole {
     lines.add(new Line(finding.severity(), line));
   }
 
-  private void addPlaces(List<Finding> same) {
-    if (!same.isEmpty()) {
-      String places = same.stream()
-          .limit(MAX_ALIKE)
+  private void addLocations(List<Finding> duplicates) {
+    if (!duplicates.isEmpty()) {
+      String places = duplicates.stream()
+          .limit(MAX_EXTRA_LOCATIONS)
           .map(text::formatLocation)
           .collect(Collectors.joining(", "));
-      int more = same.size() - MAX_ALIKE;
+      int more = duplicates.size() - MAX_EXTRA_LOCATIONS;
       add(
-          same.get(0),
+          duplicates.get(0),
           "  also at " + places
               + (more > 0 ? " and " + NumberFormat.countWithNoun(more, "more place") : ""));
     }
   }
 
   private void addOthers(List<Finding> others) {
-    others.stream().limit(MAX_ALIKE).forEach(each -> add(each, text.formatFirstLine(each)));
-    if (others.size() > MAX_ALIKE) {
-      Finding last = others.get(MAX_ALIKE);
+    others.stream()
+        .limit(MAX_EXTRA_LOCATIONS)
+        .forEach(each -> add(each, text.formatFirstLine(each)));
+    if (others.size() > MAX_EXTRA_LOCATIONS) {
+      Finding last = others.get(MAX_EXTRA_LOCATIONS);
       add(
           last,
-          "… and " + (others.size() - MAX_ALIKE) + " more of " + last.rule().id());
+          "… and " + (others.size() - MAX_EXTRA_LOCATIONS) + " more of "
+              + last.rule().id());
     }
   }
 

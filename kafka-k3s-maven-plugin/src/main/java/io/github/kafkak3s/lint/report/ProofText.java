@@ -19,9 +19,9 @@ import java.util.OptionalInt;
 public final class ProofText {
   private static final String INDENT = "  ";
 
-  private static final String DNS =
+  private static final String DNS_CAVEAT =
       "; if K3s runs its only CoreDNS pod there, clients cannot resolve names for minutes";
-  private static final String NODES =
+  private static final String UNKNOWN_NODES_CAVEAT =
       "; with -Dkafka-k3s.nodes=servers=1,agents=2 the lint also checks the loss of nodes";
 
   private final Proof proof;
@@ -35,7 +35,7 @@ public final class ProofText {
   public static List<String> lines(Proof proof) {
     ProofText text = new ProofText(proof);
     text.lines.add(Texts.escapeInvisible(text.headline()));
-    if (proof.gap().isEmpty() && proof.blockers().isEmpty()) {
+    if (proof.unprovableReason().isEmpty() && proof.blockers().isEmpty()) {
       if (text.toleratedFailures(Failure.POD).orElse(0) > 0) {
         text.addColocatedPods();
         text.addPlannedDowntimeTolerance();
@@ -56,7 +56,7 @@ public final class ProofText {
             || text.toleratedFailures(Failure.POD).orElse(0) < 1
             || nodes.orElse(1) < 1
         ? ""
-        : nodes.isEmpty() ? NODES : DNS;
+        : nodes.isEmpty() ? UNKNOWN_NODES_CAVEAT : DNS_CAVEAT;
   }
 
   private String headline() {
@@ -64,8 +64,8 @@ public final class ProofText {
     if (!proof.blockers().isEmpty()) {
       return cluster + " " + proof.blockers();
     }
-    if (!proof.gap().isEmpty()) {
-      return cluster + ": cannot tell which failures it survives: " + proof.gap();
+    if (!proof.unprovableReason().isEmpty()) {
+      return cluster + ": cannot tell which failures it survives: " + proof.unprovableReason();
     }
     OptionalInt pods = toleratedFailures(Failure.POD);
     OptionalInt nodes = toleratedFailures(Failure.NODE);
@@ -95,14 +95,15 @@ public final class ProofText {
 
   /** Formats the number of pods by role. */
   private String describePodCounts() {
-    if (proof.others() > 0 && proof.brokers() + proof.controllers() == 0) {
-      return NumberFormat.countWithNoun(proof.others(), "pod");
+    if (proof.unknownRolePods() > 0 && proof.brokers() + proof.controllers() == 0) {
+      return NumberFormat.countWithNoun(proof.unknownRolePods(), "pod");
     }
     return NumberFormat.countWithNoun(proof.brokers(), "broker") + ", "
         + NumberFormat.countWithNoun(proof.controllers(), "controller")
-        + (proof.others() == 0
+        + (proof.unknownRolePods() == 0
             ? ""
-            : ", " + NumberFormat.countWithNoun(proof.others(), "pod") + " of unknown role");
+            : ", " + NumberFormat.countWithNoun(proof.unknownRolePods(), "pod")
+                + " of unknown role");
   }
 
   /** Describes why the cluster does not work even without failures. */
@@ -111,7 +112,7 @@ public final class ProofText {
     return cause.isQuorum()
         ? " cannot form a quorum"
         : " cannot create %s: replication factor %s needs as many brokers"
-            .formatted(cause.what(), cause.replicas());
+            .formatted(cause.description(), cause.replicas());
   }
 
   /**
@@ -119,7 +120,7 @@ public final class ProofText {
    * each guarantee.
    */
   private Optional<MinimalFailure> findFirstFailure(Failure failure, int size) {
-    return proof.breaks().values().stream()
+    return proof.smallestFailures().values().stream()
         .map(ofPromise -> ofPromise.get(failure))
         .filter(smallest -> smallest != null && smallest.size() == size)
         .findFirst();
@@ -175,9 +176,9 @@ public final class ProofText {
     }
   }
 
-  private void addPlannedDowntimeTolerance(String event, OptionalInt more) {
-    if (more.orElse(-1) >= 0) {
-      int number = more.getAsInt();
+  private void addPlannedDowntimeTolerance(String event, OptionalInt extraFailures) {
+    if (extraFailures.orElse(-1) >= 0) {
+      int number = extraFailures.getAsInt();
       String pods =
           number == 0 ? "no other pod" : number == 1 ? "one more pod" : number + " more pods";
       add("during " + event + " " + pods + " may fail");
@@ -185,6 +186,6 @@ public final class ProofText {
   }
 
   private void add(String text) {
-    lines.addAll(ForeignText.wordWrap(INDENT, 2 * INDENT.length(), text));
+    lines.addAll(UntrustedText.wordWrap(INDENT, 2 * INDENT.length(), text));
   }
 }

@@ -72,9 +72,9 @@ final class SarifFormat {
     return Json.object("text", text);
   }
 
-  private static Map<String, Object> ruleToJson(Rule rule, Tool tool, boolean isFound) {
+  private static Map<String, Object> ruleToJson(Rule rule, Tool tool, boolean hasFindings) {
     Map<String, Object> help = message(rule.summary() + ": see " + Tool.rulePageUrl(rule));
-    if (isFound) {
+    if (hasFindings) {
       // Embed documentation only for rules with findings, to keep the file small.
       tool.pages().apply(rule).ifPresent(text -> help.put("markdown", text));
     }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /** Formats the source line at a location, with a marker under the column. */
 final class SourceExcerpt {
   private static final int MAX_WIDTH = 120;
-  private static final int BEFORE_MARK = 40;
+  private static final int COLUMNS_BEFORE_MARKER = 40;
 
   private final Function<String, Optional<String>> sources;
   private String file = "";
@@ -40,7 +40,7 @@ final class SourceExcerpt {
     String before = place.line() > 1 ? lines[place.line() - 2] : "";
     String shown = toSingleColumnCharacters(SecretMask.mask(raw, before, isSecret));
     int column = Math.min(Math.max(place.column(), 1), Math.max(countColumns(shown), 1));
-    int start = Math.max(0, column - 1 - BEFORE_MARK);
+    int start = Math.max(0, column - 1 - COLUMNS_BEFORE_MARKER);
     start = countColumns(shown) <= MAX_WIDTH ? 0 : start;
     String cut = clipToWidth(shown, start);
     String number = Integer.toString(place.line());

@@ -19,17 +19,17 @@ import java.util.stream.Collectors;
  * paths.
  *
  * @param version the version of this plugin
- * @param prefix the path from the build root to the project. It is either empty or ends with {@code
- *     /}
- * @param checkout the path from the repository root to the project, in the same form. CI systems
- *     resolve file paths against the repository root
+ * @param prefix the path from the build root to the project. It is either empty or ends with
+ *     {@code /}
+ * @param repositoryPrefix the path from the repository root to the project, in the same form. CI
+ *     systems resolve file paths against the repository root
  * @param subject the linted directory or file, if it is not the project's kafka.yaml
  * @param pages a function that returns the Markdown documentation of a rule
  */
 public record Tool(
     String version,
     String prefix,
-    String checkout,
+    String repositoryPrefix,
     String subject,
     Function<Rule, Optional<String>> pages) {
   static final String NAME = "kafka-k3s";
@@ -51,7 +51,7 @@ public record Tool(
    */
   String file(Place place) {
     Deque<String> names = new ArrayDeque<>();
-    for (String name : (checkout + place.file()).split("/")) {
+    for (String name : (repositoryPrefix + place.file()).split("/")) {
       if (name.equals("..") && !names.isEmpty() && !names.getLast().equals("..")) {
         names.removeLast();
       } else {
@@ -72,7 +72,7 @@ public record Tool(
    * GitHub keeps one analysis per category and closes the alerts of the previous analysis.
    */
   String category() {
-    return NAME + "/" + checkout + (subject.isEmpty() ? "" : subject + "/");
+    return NAME + "/" + repositoryPrefix + (subject.isEmpty() ? "" : subject + "/");
   }
 
   static String rulePageUrl(Rule rule) {

@@ -82,7 +82,7 @@ final class AtomicWrite {
     }
   }
 
-  String current() {
+  String currentFileName() {
     return current;
   }
 
@@ -104,11 +104,11 @@ final class AtomicWrite {
         : written.size() + " of " + planned + " files were written";
   }
 
-  List<String> written() {
+  List<String> writtenFiles() {
     return written;
   }
 
-  List<String> removed() {
+  List<String> removedFiles() {
     return removed;
   }
 

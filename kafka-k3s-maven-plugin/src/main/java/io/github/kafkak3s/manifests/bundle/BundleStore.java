@@ -31,14 +31,14 @@ public record BundleStore(Path output, String displayName) {
    * @param findings receives KK0014 if a file cannot be read
    * @return the comparison, or empty if an error was reported
    */
-  public Optional<Comparison> compare(GeneratedOutput emission, Findings findings) {
+  public Optional<Comparison> compare(GeneratedOutput generatedOutput, Findings findings) {
     DiskComparison comparison = new DiskComparison(output, displayName);
     try {
-      return Optional.of(comparison.compareWith(emission));
+      return Optional.of(comparison.compareWith(generatedOutput));
     } catch (IOException e) {
       findings.add(
           UNWRITABLE_OUTPUT,
-          Place.ofFile(comparison.current()),
+          Place.ofFile(comparison.currentFileName()),
           "this cannot be read: " + YamlSource.describeError(e),
           "");
       return Optional.empty();
@@ -63,15 +63,15 @@ public record BundleStore(Path output, String displayName) {
     try {
       write.perform(comparison);
       return Optional.of(
-          new WriteResult(write.written(), comparison.unchangedCount(), write.removed()));
+          new WriteResult(write.writtenFiles(), comparison.unchangedCount(), write.removedFiles()));
     } catch (IOException e) {
       write.deleteStagedFiles();
       findings.add(
           UNWRITABLE_OUTPUT,
-          Place.ofFile(write.current()),
+          Place.ofFile(write.currentFileName()),
           "this cannot be %s: %s; %s"
               .formatted(write.action(), YamlSource.describeError(e), write.describeProgress()),
-          write.written().isEmpty()
+          write.writtenFiles().isEmpty()
               ? "nothing was changed; fix the cause and run it again"
               : "every file is complete; fix the cause and run it again");
       return Optional.empty();
@@ -82,12 +82,12 @@ public record BundleStore(Path output, String displayName) {
    * Returns a unified diff from the generated files on disk ({@code -}) to the compiled files
    * ({@code +}).
    *
-   * @param mostLines the maximum total number of lines; a truncated diff ends with a marker line
+   * @param maxLines the maximum total number of lines; a truncated diff ends with a marker line
    */
-  public List<String> diff(Comparison comparison, int mostLines) {
+  public List<String> diff(Comparison comparison, int maxLines) {
     List<String> lines = new ArrayList<>();
     for (Comparison.Item item : comparison.files()) {
-      if (item.state() == FileState.EDITED && lines.size() <= mostLines) {
+      if (item.state() == FileState.EDITED && lines.size() <= maxLines) {
         try {
           lines.addAll(LineDiff.unifiedDiff(
               item.name(), Files.readAllBytes(item.path()), "compiled", item.text()));
@@ -96,10 +96,10 @@ public record BundleStore(Path output, String displayName) {
         }
       }
     }
-    if (lines.size() <= mostLines) {
+    if (lines.size() <= maxLines) {
       return lines;
     }
-    List<String> first = new ArrayList<>(lines.subList(0, mostLines - 1));
+    List<String> first = new ArrayList<>(lines.subList(0, maxLines - 1));
     first.add("… and more");
     return first;
   }

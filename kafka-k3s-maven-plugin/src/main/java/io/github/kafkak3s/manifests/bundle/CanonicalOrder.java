@@ -61,7 +61,7 @@ public final class CanonicalOrder {
   /**
    * Fields of built-in Kubernetes kinds that hold free-form maps, whose keys must not be reordered.
    */
-  private static final Set<String> DATA = Set.of("""
+  private static final Set<String> FREE_FORM_MAP_FIELDS = Set.of("""
       labels annotations matchLabels data stringData binaryData nodeSelector requests limits hard \
       capacity overhead parameters volumeAttributes \
       """.split(" "));
@@ -84,9 +84,9 @@ public final class CanonicalOrder {
     return ordered;
   }
 
-  private static int compare(String key, String other) {
-    int order = Integer.compare(rank(key), rank(other));
-    return order == 0 ? key.compareTo(other) : order;
+  private static int compare(String key, String otherKey) {
+    int order = Integer.compare(rank(key), rank(otherKey));
+    return order == 0 ? key.compareTo(otherKey) : order;
   }
 
   private static int rank(String key) {
@@ -119,7 +119,7 @@ public final class CanonicalOrder {
     if (!(value instanceof Map<?, ?> map)) {
       return false;
     }
-    return DATA.contains(key)
+    return FREE_FORM_MAP_FIELDS.contains(key)
         || key.equals("selector")
             && !map.containsKey("matchLabels")
             && !map.containsKey("matchExpressions");

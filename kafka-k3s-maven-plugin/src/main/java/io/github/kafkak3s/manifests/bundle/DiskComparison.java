@@ -37,11 +37,11 @@ final class DiskComparison {
   }
 
   /** Returns the name of the last file accessed, for use in I/O error messages. */
-  String current() {
+  String currentFileName() {
     return current;
   }
 
-  Comparison compareWith(GeneratedOutput emission) throws IOException {
+  Comparison compareWith(GeneratedOutput generatedOutput) throws IOException {
     Optional<BasicFileAttributes> attributes = readAttributes(output);
     Set<String> present = new TreeSet<>();
     if (attributes.isPresent()) {
@@ -53,7 +53,7 @@ final class DiskComparison {
       }
       present = listFileNames(output);
     }
-    for (Bundle bundle : emission.bundles()) {
+    for (Bundle bundle : generatedOutput.bundles()) {
       compare(bundle);
     }
     Path images = output.resolve(GeneratedOutput.IMAGES);
@@ -61,9 +61,9 @@ final class DiskComparison {
     compiled.add(new Comparison.Item(
         images,
         imagesName,
-        stateOf(images, imagesName, emission.images(), true),
-        emission.images()));
-    findObsoleteEntries(present, emission);
+        stateOf(images, imagesName, generatedOutput.images(), true),
+        generatedOutput.images()));
+    findObsoleteEntries(present, generatedOutput);
     compiled.addAll(others);
     return new Comparison(compiled);
   }
@@ -104,13 +104,13 @@ final class DiskComparison {
    * Finds directories of bundles that are no longer compiled, and leftover top-level temporary
    * files.
    */
-  private void findObsoleteEntries(Set<String> present, GeneratedOutput emission)
+  private void findObsoleteEntries(Set<String> entriesOnDisk, GeneratedOutput generatedOutput)
       throws IOException {
     Set<String> known = new HashSet<>(Set.of(GeneratedOutput.GITOPS, GeneratedOutput.IMAGES));
-    for (Bundle bundle : emission.bundles()) {
+    for (Bundle bundle : generatedOutput.bundles()) {
       known.add(bundle.directory());
     }
-    for (String entry : present) {
+    for (String entry : entriesOnDisk) {
       if (known.contains(entry)) {
         continue;
       }
@@ -118,7 +118,7 @@ final class DiskComparison {
       current = displayName + "/" + entry;
       if (Ownership.isTemporary(entry)) {
         others.add(new Comparison.Item(path, current, FileState.LEFTOVER, ""));
-      } else if (emission.complete()
+      } else if (generatedOutput.complete()
           && Files.isDirectory(path, NOFOLLOW_LINKS)
           && containsGeneratedFiles(path)) {
         others.add(new Comparison.Item(path, current, FileState.GONE, ""));
@@ -140,7 +140,7 @@ final class DiskComparison {
     return attributes.isSymbolicLink() ? FileState.LINK : FileState.BLOCKED;
   }
 
-  private FileState stateOf(Path path, String name, String text, boolean oursByName)
+  private FileState stateOf(Path path, String name, String text, boolean isGeneratedByName)
       throws IOException {
     current = name;
     Optional<BasicFileAttributes> found = readAttributes(path);
@@ -161,7 +161,7 @@ final class DiskComparison {
     }
     boolean isEqual =
         attributes.size() == expected.length && Arrays.equals(Files.readAllBytes(path), expected);
-    return isEqual ? FileState.UNCHANGED : stateOfChangedFile(readPrefix(path), oursByName);
+    return isEqual ? FileState.UNCHANGED : stateOfChangedFile(readPrefix(path), isGeneratedByName);
   }
 
   /**
@@ -169,8 +169,8 @@ final class DiskComparison {
    * empty file counts as edited, because it is safe to overwrite and a power failure can leave a
    * generated file empty.
    */
-  private static FileState stateOfChangedFile(byte[] bytes, boolean oursByName) {
-    boolean ours = oursByName || bytes.length == 0 || Ownership.hasHeader(bytes);
+  private static FileState stateOfChangedFile(byte[] bytes, boolean isGeneratedByName) {
+    boolean ours = isGeneratedByName || bytes.length == 0 || Ownership.hasHeader(bytes);
     return ours ? FileState.EDITED : FileState.FOREIGN;
   }
 

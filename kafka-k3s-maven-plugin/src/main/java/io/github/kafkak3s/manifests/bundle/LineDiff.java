@@ -28,17 +28,17 @@ public final class LineDiff {
    * Returns the diff lines without line terminators, or an empty list if the texts are equal.
    *
    * @param name the file name
-   * @param what a one-word label for the new text, shown in the diff header
-   * @param other the new text
+   * @param label a one-word label for the new text, shown in the diff header
+   * @param newText the new text
    */
-  public static List<String> unifiedDiff(String name, byte[] onDisk, String what, String other) {
-    List<String> out = new ArrayList<>(List.of("--- " + name, "+++ " + name + " (" + what + ")"));
+  public static List<String> unifiedDiff(String name, byte[] onDisk, String label, String newText) {
+    List<String> out = new ArrayList<>(List.of("--- " + name, "+++ " + name + " (" + label + ")"));
     if (onDisk.length > MAX_BYTES) {
       out.add("too large to compare: " + onDisk.length + " bytes");
       return out;
     }
     List<Line> lines =
-        alignLines(splitLines(new String(onDisk, StandardCharsets.UTF_8)), splitLines(other));
+        alignLines(splitLines(new String(onDisk, StandardCharsets.UTF_8)), splitLines(newText));
     addHunks(lines, out);
     return out.size() == 2 ? List.of() : out;
   }

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * intended. Any cluster domain is accepted.
  */
 public final class ClusterDns {
-  private static final String DOMAIN = "svc";
+  private static final String SVC_LABEL = "svc";
   private static final Pattern CLUSTER_DOMAIN =
       Pattern.compile("\\.svc\\.([a-z0-9](?:[a-z0-9.-]{0,250}[a-z0-9])?)");
 
@@ -43,20 +43,20 @@ public final class ClusterDns {
    * One way to split a host name into pod, Service and namespace.
    *
    * @param pod the DNS label before the Service name, or an empty string
-   * @param isNamed whether the namespace comes from the host name instead of the pod's search
-   *     domain
-   * @param isCertain whether the host is a fully qualified cluster DNS name
+   * @param hasExplicitNamespace whether the namespace comes from the host name instead of the pod's
+   *     search domain
+   * @param isFullyQualified whether the host is a fully qualified cluster DNS name
    */
   private record Interpretation(
       String host,
       String pod,
       String service,
       String namespace,
-      boolean isNamed,
-      boolean isCertain) {
+      boolean hasExplicitNamespace,
+      boolean isFullyQualified) {
     ResolvedHost toResolvedHost(
-        Kind kind, Optional<Service> target, Optional<PodIdentity> podOfIt) {
-      return new ResolvedHost(host, kind, namespace, target, podOfIt);
+        Kind kind, Optional<Service> target, Optional<PodIdentity> targetPod) {
+      return new ResolvedHost(host, kind, namespace, target, targetPod);
     }
 
     ResolvedHost toResolvedHost(Kind kind) {
@@ -65,14 +65,14 @@ public final class ClusterDns {
   }
 
   /**
-   * Resolves a host as a specific pod would, including the pod's own names in its {@code
-   * /etc/hosts}.
+   * Resolves a host as a specific pod would, including the pod's own names in its
+   * {@code /etc/hosts}.
    */
   public ResolvedHost resolve(String host, PodIdentity from) {
     String own = from.hostName().orElse("");
     String full = own + "." + from.workload().subdomain() + ".";
     boolean isOwn = !own.isEmpty()
-        && (host.equals(own) || host.startsWith(full) && host.contains("." + DOMAIN + "."));
+        && (host.equals(own) || host.startsWith(full) && host.contains("." + SVC_LABEL + "."));
     return isOwn
         ? new ResolvedHost(
             host, Kind.HOSTS_FILE, from.namespace(), Optional.empty(), Optional.of(from))
@@ -136,7 +136,7 @@ public final class ClusterDns {
       return List.of();
     }
     int end = 2;
-    while (end < labels.length && !labels[end].equals(DOMAIN)) {
+    while (end < labels.length && !labels[end].equals(SVC_LABEL)) {
       end++;
     }
     boolean isFull = end < labels.length;
@@ -153,30 +153,30 @@ public final class ClusterDns {
     return readings;
   }
 
-  private ResolvedHost resolveInterpretation(Interpretation reading) {
-    Optional<Service> service = service(reading.namespace, reading.service);
+  private ResolvedHost resolveInterpretation(Interpretation interpretation) {
+    Optional<Service> service = service(interpretation.namespace, interpretation.service);
     if (service.isEmpty()) {
       return null;
     }
-    if (reading.pod.isEmpty()) {
+    if (interpretation.pod.isEmpty()) {
       // A name such as kafka.lan may be a host on the local network rather than a Service, so
       // require evidence that the last label is a namespace.
-      boolean isHere = !reading.isNamed
-          || reading.isCertain
+      boolean isHere = !interpretation.hasExplicitNamespace
+          || interpretation.isFullyQualified
           || !service.get().object().namespace().isEmpty()
-          || isNamespace(reading.namespace);
-      return isHere ? reading.toResolvedHost(Kind.SERVICE, service, Optional.empty()) : null;
+          || isNamespace(interpretation.namespace);
+      return isHere ? interpretation.toResolvedHost(Kind.SERVICE, service, Optional.empty()) : null;
     }
     for (Workload workload : workloads) {
-      Optional<PodIdentity> pod = pod(workload, reading.pod);
+      Optional<PodIdentity> pod = pod(workload, interpretation.pod);
       if (pod.isPresent()
           && exists(pod.get())
-          && K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)
+          && K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)
           && K8sObject.maybeSameNamespace(
               workload.object().namespace(), service.get().object().namespace())
-          && workload.subdomain().equals(reading.service)
+          && workload.subdomain().equals(interpretation.service)
           && (service.get().selector().isEmpty() || service.get().selects(workload))) {
-        return reading.toResolvedHost(Kind.POD, service, pod);
+        return interpretation.toResolvedHost(Kind.POD, service, pod);
       }
     }
     return null;
@@ -186,39 +186,42 @@ public final class ClusterDns {
    * Diagnoses an unresolvable name of the form {@code <pod>.<service>}. Returns null if it does not
    * look like a pod name.
    */
-  private ResolvedHost diagnoseMissingPod(Interpretation reading) {
-    Optional<Service> service = service(reading.namespace, reading.service);
-    boolean isCluster = reading.isCertain || service.isPresent();
+  private ResolvedHost diagnoseMissingPod(Interpretation interpretation) {
+    Optional<Service> service = service(interpretation.namespace, interpretation.service);
+    boolean isCluster = interpretation.isFullyQualified || service.isPresent();
     ResolvedHost elsewhere = null;
     for (Workload workload : workloads) {
-      Optional<PodIdentity> pod = pod(workload, reading.pod);
-      boolean isGoverned = workload.subdomain().equals(reading.service);
-      if (pod.isEmpty() || !isCluster && !isGoverned && !looksLikeService(reading, workload)) {
+      Optional<PodIdentity> pod = pod(workload, interpretation.pod);
+      boolean isGoverned = workload.subdomain().equals(interpretation.service);
+      if (pod.isEmpty()
+          || !isCluster && !isGoverned && !looksLikeService(interpretation, workload)) {
         continue;
       }
-      if (K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)) {
+      if (K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)) {
         Kind kind = !exists(pod.get())
             ? Kind.NO_SUCH_POD
             : isGoverned && service.isEmpty()
                 ? set.hasAll("Service") ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE
                 : Kind.BELOW_OTHER_SERVICE;
-        return reading.toResolvedHost(kind, service, pod);
+        return interpretation.toResolvedHost(kind, service, pod);
       }
       if (elsewhere == null && exists(pod.get()) && isGoverned) {
-        elsewhere = reading.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.empty(), pod);
+        elsewhere = interpretation.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.empty(), pod);
       }
     }
     if (elsewhere != null) {
       return elsewhere;
     }
     for (Workload workload : workloads) {
-      if (workload.subdomain().equals(reading.service)
-          && K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)
-          && !isNamespace(reading.service)) {
-        return reading.toResolvedHost(Kind.NO_SUCH_POD, service, Optional.empty());
+      if (workload.subdomain().equals(interpretation.service)
+          && K8sObject.maybeSameNamespace(workload.object().namespace(), interpretation.namespace)
+          && !isNamespace(interpretation.service)) {
+        return interpretation.toResolvedHost(Kind.NO_SUCH_POD, service, Optional.empty());
       }
     }
-    return reading.isCertain ? reading.toResolvedHost(Kind.NOT_IN_BUNDLE) : null;
+    return interpretation.isFullyQualified
+        ? interpretation.toResolvedHost(Kind.NOT_IN_BUNDLE)
+        : null;
   }
 
   /**
@@ -226,44 +229,51 @@ public final class ClusterDns {
    * local domain such as {@code lan}. The label counts as a Service name if it contains a hyphen or
    * resembles the workload's Service name.
    */
-  private boolean looksLikeService(Interpretation reading, Workload workload) {
+  private boolean looksLikeService(Interpretation interpretation, Workload workload) {
     String own = workload.subdomain();
-    return isNamespace(reading.namespace)
-        && (reading.service.indexOf('-') > 0
-            || reading.service.equals(workload.object().name())
+    return isNamespace(interpretation.namespace)
+        && (interpretation.service.indexOf('-') > 0
+            || interpretation.service.equals(workload.object().name())
             || !own.isEmpty()
-                && !NearestName.didYouMeanHint(reading.service, List.of(own)).isEmpty());
+                && !NearestName.didYouMeanHint(interpretation.service, List.of(own))
+                    .isEmpty());
   }
 
   /**
    * Diagnoses an unresolvable Service name. Returns null if it does not look like a Service name.
    */
-  private ResolvedHost diagnoseMissingService(Interpretation reading) {
-    if (reading.isNamed && !reading.isCertain && !isNamespace(reading.namespace)) {
+  private ResolvedHost diagnoseMissingService(Interpretation interpretation) {
+    if (interpretation.hasExplicitNamespace
+        && !interpretation.isFullyQualified
+        && !isNamespace(interpretation.namespace)) {
       return null;
     }
     for (Service service : services) {
-      if (service.name().equals(reading.service)) {
-        return reading.toResolvedHost(Kind.OTHER_NAMESPACE, Optional.of(service), Optional.empty());
+      if (service.name().equals(interpretation.service)) {
+        return interpretation.toResolvedHost(
+            Kind.OTHER_NAMESPACE, Optional.of(service), Optional.empty());
       }
     }
     for (Workload workload : workloads) {
       Optional<PodIdentity> pod = workload.object().is("StatefulSet")
-          ? pod(workload, reading.service)
+          ? pod(workload, interpretation.service)
           : Optional.of(new PodIdentity(workload, 0));
-      if (!reading.isNamed
+      if (!interpretation.hasExplicitNamespace
           && pod.isPresent()
           && exists(pod.get())
-          && pod.get().hostName().equals(Optional.of(reading.service))
-          && K8sObject.maybeSameNamespace(workload.object().namespace(), reading.namespace)) {
-        return reading.toResolvedHost(Kind.BARE_POD, Optional.empty(), pod);
+          && pod.get().hostName().equals(Optional.of(interpretation.service))
+          && K8sObject.maybeSameNamespace(
+              workload.object().namespace(), interpretation.namespace)) {
+        return interpretation.toResolvedHost(Kind.BARE_POD, Optional.empty(), pod);
       }
     }
     boolean isKnown = set.hasAll("Service");
-    return reading.toResolvedHost(
-        !reading.isNamed
+    return interpretation.toResolvedHost(
+        !interpretation.hasExplicitNamespace
             ? isKnown ? Kind.UNKNOWN_LABEL : Kind.OUTSIDE
-            : isKnown && hasWorkloads(reading.namespace) ? Kind.NO_SERVICE : Kind.NOT_IN_BUNDLE);
+            : isKnown && hasWorkloads(interpretation.namespace)
+                ? Kind.NO_SERVICE
+                : Kind.NOT_IN_BUNDLE);
   }
 
   /**
@@ -289,7 +299,7 @@ public final class ClusterDns {
 
   private String fullName(String name, String namespace) {
     return String.join(
-        ".", name, namespace.isEmpty() ? "<namespace>" : namespace, DOMAIN, domain());
+        ".", name, namespace.isEmpty() ? "<namespace>" : namespace, SVC_LABEL, domain());
   }
 
   /**
@@ -299,7 +309,7 @@ public final class ClusterDns {
   public String domain() {
     for (String text : set.texts().values()) {
       Matcher matcher = CLUSTER_DOMAIN.matcher(text);
-      if (text.contains("." + DOMAIN + ".") && matcher.find()) {
+      if (text.contains("." + SVC_LABEL + ".") && matcher.find()) {
         return matcher.group(1);
       }
     }

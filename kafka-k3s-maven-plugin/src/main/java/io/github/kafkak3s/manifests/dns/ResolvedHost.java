@@ -42,8 +42,8 @@ public record ResolvedHost(
     /** The host has the form of a pod name under a valid Service, but no such pod exists. */
     NO_SUCH_POD,
     /**
-     * A pod name followed by the wrong Service name: the Service is not the pod's {@code
-     * serviceName}, or does not select the pod.
+     * A pod name followed by the wrong Service name: the Service is not the pod's
+     * {@code serviceName}, or does not select the pod.
      */
     BELOW_OTHER_SERVICE,
     /** A pod or Service that exists in the bundle, but in a different namespace. */

@@ -7,7 +7,7 @@ import io.github.kafkak3s.core.yaml.YamlNode;
  * Without {@code encrypted_regex}, SOPS encrypts every value.
  */
 public final class EncryptedDocument {
-  private static final String BEGINNING = "ENC[";
+  private static final String ENCRYPTED_VALUE_PREFIX = "ENC[";
 
   private EncryptedDocument() {}
 
@@ -15,7 +15,7 @@ public final class EncryptedDocument {
   public static boolean isFullyEncrypted(YamlNode document) {
     return document.at("sops") != null
         && (document.textAt("kind").isEmpty()
-            || document.textAt("kind").startsWith(BEGINNING)
-            || document.textAt("metadata", "name").startsWith(BEGINNING));
+            || document.textAt("kind").startsWith(ENCRYPTED_VALUE_PREFIX)
+            || document.textAt("metadata", "name").startsWith(ENCRYPTED_VALUE_PREFIX));
   }
 }

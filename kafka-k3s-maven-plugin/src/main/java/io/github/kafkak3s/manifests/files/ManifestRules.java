@@ -9,7 +9,7 @@ import io.github.kafkak3s.core.diagnostics.RuleTable;
 public final class ManifestRules {
   public static final Rule DUPLICATE_OBJECT = RuleTable.rule("KK1005");
   public static final Rule NOT_A_MANIFEST = RuleTable.rule("KK1008");
-  public static final Rule NOT_UNDERSTOOD = RuleTable.rule("KK1015");
+  public static final Rule NOT_ANALYZED = RuleTable.rule("KK1015");
 
   private ManifestRules() {}
 }

@@ -49,13 +49,13 @@ public record ManifestSet(
     List<K8sObject> kustomizations,
     Kustomized kustomized,
     SortedMap<String, String> sharedFiles) {
-  private static final String KUSTOMIZE = "kustomize.config.k8s.io";
+  private static final String KUSTOMIZE_API_GROUP = "kustomize.config.k8s.io";
 
   /**
    * The fields that cannot be changed after an object is created, keyed by kind. Each value is a
    * space-separated list of field paths.
    */
-  private static final Map<String, String> IMMUTABLE = Map.of(
+  private static final Map<String, String> IMMUTABLE_FIELDS = Map.of(
       "DaemonSet", "spec/selector",
       "Deployment", "spec/selector",
       "Job", "spec/selector spec/template",
@@ -87,11 +87,11 @@ public record ManifestSet(
     return of(directory, new ListedFiles(texts, documents, Map.of(), Set.of()));
   }
 
-  static ManifestSet of(String directory, ListedFiles listed) {
+  static ManifestSet of(String directory, ListedFiles listedFiles) {
     List<K8sObject> kustomizations = new ArrayList<>();
     Map<String, List<K8sObject>> objects = new LinkedHashMap<>();
     List<YamlNode> otherDocuments = new ArrayList<>();
-    for (Map.Entry<String, List<YamlNode>> file : listed.documents().entrySet()) {
+    for (Map.Entry<String, List<YamlNode>> file : listedFiles.documents().entrySet()) {
       List<K8sObject> ofFile = new ArrayList<>();
       for (YamlNode root : file.getValue()) {
         classifyDocument(root, ofFile, otherDocuments, kustomizations);
@@ -118,7 +118,7 @@ public record ManifestSet(
       objects.keySet().removeAll(helping);
       otherDocuments.removeIf(stray -> helping.contains(stray.file()));
       KustomizeBuild.Result built =
-          new KustomizeBuild(objects, listed, kustomizations).build(directory, taken);
+          new KustomizeBuild(objects, listedFiles, kustomizations).build(directory, taken);
       applied.addAll(built.objects());
       kustomized = built.kustomized();
     }
@@ -126,14 +126,15 @@ public record ManifestSet(
     applied.forEach(
         object -> ids.add(String.join("/", object.kind(), object.namespace(), object.name())));
     applied.removeIf(object -> isOwnedByController(object, ids));
-    SortedMap<String, String> texts = new TreeMap<>(listed.texts());
+    SortedMap<String, String> texts = new TreeMap<>(listedFiles.texts());
     // Keep the source files of generated ConfigMaps, because findings and suppression comments
     // refer to them.
     for (K8sObject object : kustomized.changed()) {
       for (YamlScalar value : object.node().scalarsAt("data")) {
-        if (listed.data().containsKey(value.file())) {
+        if (listedFiles.data().containsKey(value.file())) {
           texts.computeIfAbsent(
-              value.file(), file -> new String(listed.data().get(file), StandardCharsets.UTF_8));
+              value.file(),
+              file -> new String(listedFiles.data().get(file), StandardCharsets.UTF_8));
         }
       }
     }
@@ -166,7 +167,7 @@ public record ManifestSet(
    * applied object is unknown.
    */
   public boolean hasUnknownChanges(K8sObject object) {
-    return kustomized.unfollowed().containsKey(object);
+    return kustomized.unresolvedChanges().containsKey(object);
   }
 
   /**
@@ -228,15 +229,18 @@ public record ManifestSet(
    *
    * @param texts the content of the files that define those objects, by file name
    */
-  ManifestSet with(Collection<K8sObject> others, SortedMap<String, String> texts) {
+  ManifestSet with(Collection<K8sObject> importedObjects, SortedMap<String, String> texts) {
     List<K8sObject> all = new ArrayList<>(objects);
-    all.addAll(others);
+    all.addAll(importedObjects);
     return with(all, kustomized, texts);
   }
 
   private ManifestSet with(
-      List<K8sObject> all, Kustomized built, SortedMap<String, String> shared) {
-    return new ManifestSet(directory, texts, all, otherDocuments, kustomizations, built, shared);
+      List<K8sObject> newObjects,
+      Kustomized buildResult,
+      SortedMap<String, String> newSharedFiles) {
+    return new ManifestSet(
+        directory, texts, newObjects, otherDocuments, kustomizations, buildResult, newSharedFiles);
   }
 
   private static void classifyDocument(
@@ -256,7 +260,7 @@ public record ManifestSet(
       return;
     }
     K8sObject object = new K8sObject(map);
-    if (object.group().equals(KUSTOMIZE)) {
+    if (object.group().equals(KUSTOMIZE_API_GROUP)) {
       kustomizations.add(object);
     } else if (object.kind().endsWith("List") && map.at("items") instanceof YamlList items) {
       for (YamlNode item : items.items()) {
@@ -301,7 +305,7 @@ public record ManifestSet(
   private static K8sObject effectiveDefinition(K8sObject first, K8sObject later) {
     String fields = first.node().textAt("immutable").equals("true")
         ? "data stringData binaryData"
-        : IMMUTABLE.getOrDefault(first.kind(), "kind");
+        : IMMUTABLE_FIELDS.getOrDefault(first.kind(), "kind");
     for (String field : fields.split(" ", -1)) {
       YamlNode one = first.node().at(field.split("/", -1));
       YamlNode other = later.node().at(field.split("/", -1));

@@ -70,13 +70,13 @@ public final class ManifestSource {
   /**
    * Loads the files into memory so that {@link #mentions} can search them.
    *
-   * @param left the number of bytes that may still be loaded, shared by all bundles
+   * @param remainingBytes the number of bytes that may still be loaded, shared by all bundles
    */
-  void load(AtomicLong left) {
+  void load(AtomicLong remainingBytes) {
     files.forEach((name, path) -> {
       try {
         long size = Files.size(path);
-        if (size <= YamlLimits.MANIFESTS.bytes() && left.addAndGet(-size) > 0) {
+        if (size <= YamlLimits.MANIFESTS.bytes() && remainingBytes.addAndGet(-size) > 0) {
           loaded.put(name, new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1));
         }
       } catch (IOException e) {
@@ -101,7 +101,7 @@ public final class ManifestSource {
     return parseFiles(true).set();
   }
 
-  private Parsed parseFiles(boolean isKept) {
+  private Parsed parseFiles(boolean shouldCache) {
     synchronized (this) {
       if (shared != null) {
         return shared;
@@ -123,15 +123,15 @@ public final class ManifestSource {
     Parsed parsed =
         new Parsed(Manifests.parse(directory, texts, contents, ignored, faults), faults);
     synchronized (this) {
-      shared = isKept ? parsed : shared;
+      shared = shouldCache ? parsed : shared;
     }
     return parsed;
   }
 
-  private Optional<String> text(String name, Path path, Findings faults) {
+  private Optional<String> text(String name, Path path, Findings errors) {
     String bytes = loaded.get(name);
     return bytes == null
-        ? YamlSource.read(path, name, YamlLimits.MANIFESTS, faults)
-        : YamlSource.decode(bytes.getBytes(StandardCharsets.ISO_8859_1), name, faults);
+        ? YamlSource.read(path, name, YamlLimits.MANIFESTS, errors)
+        : YamlSource.decode(bytes.getBytes(StandardCharsets.ISO_8859_1), name, errors);
   }
 }

@@ -38,7 +38,7 @@ public final class ManifestTree {
 
   private static final String CHART = "Chart.yaml";
   private static final String TEMPLATES = "templates";
-  private static final String OUTPUT = "target/kafka-k3s";
+  private static final String PLUGIN_OUTPUT_DIRECTORY = "target/kafka-k3s";
 
   private final Findings findings;
   private final SortedMap<String, Path> files = new TreeMap<>();
@@ -156,7 +156,7 @@ public final class ManifestTree {
   }
 
   /** Collects the files of a directory, except files referenced only by other kustomizations. */
-  private void collect(String name, SortedMap<String, Path> of, Set<String> seen) {
+  private void collect(String name, SortedMap<String, Path> bundleFiles, Set<String> seen) {
     Directory directory = directories.get(name);
     if (directory == null || !seen.add(name)) {
       return;
@@ -165,23 +165,23 @@ public final class ManifestTree {
     for (String file : directory.files) {
       Set<String> by = referencedBy.getOrDefault(file, Set.of());
       if (by.isEmpty() || !isPlain && by.contains(name)) {
-        of.put(file, files.get(file));
+        bundleFiles.put(file, files.get(file));
       }
     }
     for (KustomizeFiles kustomization : directory.kustomizations) {
-      kustomization.data().forEach(file -> addFileIfKnown(file, of));
+      kustomization.data().forEach(file -> addFileIfKnown(file, bundleFiles));
       for (String file : kustomization.auxiliary()) {
-        addFileIfKnown(file, of);
-        collectUnlisted(name, FileNames.directory(file), of, seen);
+        addFileIfKnown(file, bundleFiles);
+        collectUnlisted(name, FileNames.directory(file), bundleFiles, seen);
       }
       for (String other : kustomization.included()) {
-        if (addFileIfKnown(other, of)) {
-          collectUnlisted(name, FileNames.directory(other), of, seen);
+        if (addFileIfKnown(other, bundleFiles)) {
+          collectUnlisted(name, FileNames.directory(other), bundleFiles, seen);
         } else {
-          collect(other, of, seen);
+          collect(other, bundleFiles, seen);
         }
       }
-      collectUnlisted(name, FileNames.join(name, "patches"), of, seen);
+      collectUnlisted(name, FileNames.join(name, "patches"), bundleFiles, seen);
     }
   }
 
@@ -190,17 +190,19 @@ public final class ManifestTree {
    * files. Such files are reported as KK9005 and do not form a separate bundle.
    */
   private void collectUnlisted(
-      String name, String below, SortedMap<String, Path> of, Set<String> seen) {
-    Directory directory = directories.get(below);
-    if (directory != null && directory.kustomizations.isEmpty() && FileNames.isBelow(name, below)) {
-      collect(below, of, seen);
+      String name, String subdirectory, SortedMap<String, Path> bundleFiles, Set<String> seen) {
+    Directory directory = directories.get(subdirectory);
+    if (directory != null
+        && directory.kustomizations.isEmpty()
+        && FileNames.isBelow(name, subdirectory)) {
+      collect(subdirectory, bundleFiles, seen);
     }
   }
 
-  private boolean addFileIfKnown(String file, SortedMap<String, Path> of) {
+  private boolean addFileIfKnown(String file, SortedMap<String, Path> bundleFiles) {
     Path path = files.get(file);
     if (path != null) {
-      of.put(file, path);
+      bundleFiles.put(file, path);
     }
     return path != null;
   }
@@ -229,9 +231,9 @@ public final class ManifestTree {
    * Returns the file system path for a display name, given a directory whose path and display name
    * are both known. Returns empty if the name is not a valid path.
    */
-  private static Optional<Path> path(Path directory, String name, String other) {
+  private static Optional<Path> path(Path directory, String name, String targetName) {
     try {
-      String way = Path.of(name).relativize(Path.of(other)).toString();
+      String way = Path.of(name).relativize(Path.of(targetName)).toString();
       return Optional.of(directory.resolve(way).normalize());
     } catch (IllegalArgumentException e) {
       return Optional.empty();
@@ -290,12 +292,12 @@ public final class ManifestTree {
   /** Returns whether a directory is the plugin's own directory for reports and local brokers. */
   private static boolean isOutput(Path directory) {
     return directory.endsWith("kafka-k3s")
-        && directory.toAbsolutePath().normalize().endsWith(OUTPUT);
+        && directory.toAbsolutePath().normalize().endsWith(PLUGIN_OUTPUT_DIRECTORY);
   }
 
   private void rejectChart(String name) {
     findings.add(
-        ManifestRules.NOT_UNDERSTOOD,
+        ManifestRules.NOT_ANALYZED,
         Place.ofFile(name),
         "the templates of a Helm chart are not manifests yet, so nothing here is checked",
         "render it with helm template and lint the result");

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * reported as KK1008.
  */
 public final class Manifests {
-  private static final String REJECTED =
+  private static final String REJECTED_FILE_CONSEQUENCE =
       "kubectl rejects the file; Kustomize, Argo CD and Flux reject the whole directory";
 
   /** The line breaks defined by YAML 1.1. */
@@ -93,7 +93,7 @@ public final class Manifests {
               set.usesKustomize(),
               lines.computeIfAbsent(
                   fault.place().file(), file -> LINE_BREAK.split(texts.get(file), -1)))
-          : ofRule(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED);
+          : ofRule(ManifestRules.NOT_A_MANIFEST, fault).withConsequence(REJECTED_FILE_CONSEQUENCE);
       boolean stopsBuild = finding.severity() == Severity.ERROR
           && isRead.computeIfAbsent(fault.place().file(), set::isReadByKustomize);
       findings.add(stopsBuild ? finding.withImpact(Impact.NOT_APPLIED) : finding);
@@ -105,14 +105,17 @@ public final class Manifests {
    * Builds the finding for a duplicate key. Kustomize merges duplicate {@code annotations} and
    * rejects any other duplicate key.
    */
-  private static Finding duplicateKeyFinding(Finding fault, boolean isBuilt, String[] lines) {
-    Place place = fault.place();
+  private static Finding duplicateKeyFinding(
+      Finding parseError, boolean usesKustomize, String[] lines) {
+    Place place = parseError.place();
     if (FileNames.isKustomization(place.file())) {
-      return fault.withSeverity(Severity.WARNING).withConsequence("Kustomize keeps the last one");
+      return parseError
+          .withSeverity(Severity.WARNING)
+          .withConsequence("Kustomize keeps the last one");
     }
     boolean isJoined = lines[place.line() - 1].startsWith("annotations", place.column() - 1);
-    return fault
-        .withSeverity(isBuilt && !isJoined ? Severity.ERROR : Severity.WARNING)
+    return parseError
+        .withSeverity(usesKustomize && !isJoined ? Severity.ERROR : Severity.WARNING)
         .withConsequence(
             isJoined
                 ? "kubectl keeps the last one, Kustomize joins them"
@@ -120,12 +123,13 @@ public final class Manifests {
                     + " directory");
   }
 
-  private static Finding ofRule(Rule rule, Finding fault) {
-    return new Finding(rule, rule.severity(), fault.place(), fault.message(), fault.help());
+  private static Finding ofRule(Rule rule, Finding parseError) {
+    return new Finding(
+        rule, rule.severity(), parseError.place(), parseError.message(), parseError.help());
   }
 
   /** Reports read errors as KK1008 findings. */
-  static void reportReadErrors(Findings faults, Findings findings) {
-    faults.sorted().forEach(fault -> findings.add(ofRule(ManifestRules.NOT_A_MANIFEST, fault)));
+  static void reportReadErrors(Findings readErrors, Findings findings) {
+    readErrors.sorted().forEach(fault -> findings.add(ofRule(ManifestRules.NOT_A_MANIFEST, fault)));
   }
 }

@@ -14,13 +14,13 @@ import java.util.List;
  */
 public final class PluginFiles {
   /** The name of the marker file in the directory of a local cluster. */
-  public static final String RUN_MARK = "kafka-k3s.mark";
+  public static final String LOCAL_CLUSTER_MARKER_FILE = "kafka-k3s.mark";
 
   /**
    * The name of the GitLab report, which has no identifying header. It is a JSON array, which a
    * manifest never is.
    */
-  private static final String GITLAB = "gl-code-quality-report.json";
+  private static final String GITLAB_REPORT_FILE = "gl-code-quality-report.json";
 
   /** The text that each kind of report starts with, after whitespace is removed. */
   private static final List<String> REPORT_PREFIXES = List.of(
@@ -28,13 +28,14 @@ public final class PluginFiles {
       "{\"apiVersion\":\"kafka-k3s/rehearsal/",
       "{\"$schema\":\"https://docs.oasis-open.org/sarif/");
 
-  private static final int HEAD = 256;
+  private static final int PREFIX_BYTES = 256;
 
   private PluginFiles() {}
 
   /** Returns whether a directory belongs to a running or stopped local cluster. */
   static boolean isLocalClusterDirectory(Path directory) {
-    return Files.isRegularFile(directory.resolve(RUN_MARK), LinkOption.NOFOLLOW_LINKS);
+    return Files.isRegularFile(
+        directory.resolve(LOCAL_CLUSTER_MARKER_FILE), LinkOption.NOFOLLOW_LINKS);
   }
 
   /** Returns whether a file is one of the plugin's reports. Returns false for unreadable files. */
@@ -44,8 +45,9 @@ public final class PluginFiles {
       return false;
     }
     try (InputStream in = Files.newInputStream(file)) {
-      String head = new String(in.readNBytes(HEAD), StandardCharsets.UTF_8).replaceAll("\\s", "");
-      return name.equals(GITLAB) && head.startsWith("[")
+      String head =
+          new String(in.readNBytes(PREFIX_BYTES), StandardCharsets.UTF_8).replaceAll("\\s", "");
+      return name.equals(GITLAB_REPORT_FILE) && head.startsWith("[")
           || REPORT_PREFIXES.stream().anyMatch(head::startsWith);
     } catch (IOException e) {
       return false;

@@ -38,10 +38,10 @@ import java.util.function.Predicate;
  */
 public final class SiblingBundles {
   /** The maximum number of bytes to search. Files beyond this limit are not searched. */
-  private static final long MAX_TEXT = 64L << 20;
+  private static final long MAX_SEARCHED_BYTES = 64L << 20;
 
   /** The maximum number of sibling bundles to parse. */
-  private static final int MAX_READ = 500;
+  private static final int MAX_PARSED_BUNDLES = 500;
 
   /** The maximum number of bundles to search for one object name. */
   private static final int MAX_SEARCHED_PER_NAME = 100;
@@ -72,10 +72,10 @@ public final class SiblingBundles {
   /**
    * An object that another bundle may import.
    *
-   * @param isFor a predicate that tests whether the object applies to a workload's pods or
+   * @param appliesTo a predicate that tests whether the object applies to a workload's pods or
    *     namespace
    */
-  private record Part(K8sObject object, Predicate<Workload> isFor) {}
+  private record Part(K8sObject object, Predicate<Workload> appliesTo) {}
 
   /** Indexes the bundles of one directory tree. */
   public SiblingBundles(Collection<ManifestSource> sources) {
@@ -84,7 +84,7 @@ public final class SiblingBundles {
     }
     all.addAll(sources);
     all.forEach(source -> directories.add(Deployer.normalizePath(source.directory())));
-    AtomicLong left = new AtomicLong(MAX_TEXT);
+    AtomicLong left = new AtomicLong(MAX_SEARCHED_BYTES);
     all.parallelStream().forEach(source -> source.load(left));
     Set<String> above = new HashSet<>();
     List<ManifestSource> withoutPods = new ArrayList<>();
@@ -173,13 +173,17 @@ public final class SiblingBundles {
   }
 
   private static void add(
-      List<Part> parts, ManifestSet set, List<Workload> workloads, int most, Set<K8sObject> found) {
+      List<Part> parts,
+      ManifestSet set,
+      List<Workload> workloads,
+      int limit,
+      Set<K8sObject> found) {
     for (Part part : parts) {
-      if (found.size() >= most) {
+      if (found.size() >= limit) {
         return;
       }
       K8sObject object = part.object();
-      if (workloads.stream().anyMatch(part.isFor())
+      if (workloads.stream().anyMatch(part.appliesTo())
           && set.find(object.kind(), object.namespace(), object.name()).isEmpty()) {
         found.add(object);
       }
@@ -210,8 +214,8 @@ public final class SiblingBundles {
     return new Part(object, isFor);
   }
 
-  private static boolean isBelow(String directory, String above) {
-    return above.isEmpty() || directory.equals(above) || directory.startsWith(above + "/");
+  private static boolean isBelow(String directory, String ancestor) {
+    return ancestor.isEmpty() || directory.equals(ancestor) || directory.startsWith(ancestor + "/");
   }
 
   /**
@@ -220,7 +224,7 @@ public final class SiblingBundles {
    */
   private Optional<K8sObject> findNearestObject(
       ManifestSet set, String kind, String namespace, String name) {
-    return named.computeIfAbsent(kind + "/" + name, key -> named(kind, name)).stream()
+    return named.computeIfAbsent(kind + "/" + name, key -> findObjectsByName(kind, name)).stream()
         .filter(object -> K8sObject.maybeSameNamespace(object.namespace(), namespace)
             && !set.texts().containsKey(object.file()))
         .max(Comparator.comparingInt(object -> commonPathLength(object.file(), set.directory())));
@@ -238,7 +242,7 @@ public final class SiblingBundles {
    * Returns the objects with the given kind and name. If there are none, returns the custom
    * resources that mention the name, since an operator may create the object.
    */
-  private List<K8sObject> named(String kind, String name) {
+  private List<K8sObject> findObjectsByName(String kind, String name) {
     List<K8sObject> found = new ArrayList<>();
     List<K8sObject> makers = new ArrayList<>();
     int asked = 0;
@@ -275,7 +279,7 @@ public final class SiblingBundles {
   }
 
   private List<Part> read(ManifestSource source) {
-    if (reads.incrementAndGet() > MAX_READ) {
+    if (reads.incrementAndGet() > MAX_PARSED_BUNDLES) {
       return List.of();
     }
     ManifestSet set = source.parseAndCache();

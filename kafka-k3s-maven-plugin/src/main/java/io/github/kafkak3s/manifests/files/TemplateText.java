@@ -12,9 +12,10 @@ final class TemplateText {
           + "(?:\\.(?:Capabilities|Chart|Files|Release|Values)\\b|\\b(?:define|include|toYaml|tpl)\\b)");
 
   /** Matches a template marker at the start of an unquoted YAML value or line. */
-  private static final Pattern OTHER = Pattern.compile("^\\s*(?:- +)?(?:[^\"'#]+: +)?\\{[{%]");
+  private static final Pattern UNQUOTED_TEMPLATE_MARKER =
+      Pattern.compile("^\\s*(?:- +)?(?:[^\"'#]+: +)?\\{[{%]");
 
-  private static final Pattern START = Pattern.compile("\\{[{%]");
+  private static final Pattern TEMPLATE_MARKER = Pattern.compile("\\{[{%]");
 
   private TemplateText() {}
 
@@ -22,21 +23,22 @@ final class TemplateText {
    * Returns a finding about the template if the text looks like one, or else the original parse
    * error.
    */
-  static Finding explainIfTemplate(Finding fault, String text) {
-    if (fault.rule().equals(ManifestRules.DUPLICATE_OBJECT) || text.indexOf('{') < 0) {
-      return fault;
+  static Finding explainIfTemplate(Finding parseError, String text) {
+    if (parseError.rule().equals(ManifestRules.DUPLICATE_OBJECT) || text.indexOf('{') < 0) {
+      return parseError;
     }
     int number = 0;
     for (String line : text.lines().toList()) {
       number++;
-      Matcher start = START.matcher(line);
+      Matcher start = TEMPLATE_MARKER.matcher(line);
       boolean isHelm = HELM.matcher(line).find();
-      boolean isOther = number == fault.place().line() && OTHER.matcher(line).find();
+      boolean isOther = number == parseError.place().line()
+          && UNQUOTED_TEMPLATE_MARKER.matcher(line).find();
       if (start.find() && (isHelm || isOther)) {
         return new Finding(
-            fault.rule(),
-            fault.severity(),
-            new Place(fault.place().file(), number, start.start() + 1, ""),
+            parseError.rule(),
+            parseError.severity(),
+            new Place(parseError.place().file(), number, start.start() + 1, ""),
             "a %s (%s in line %s); kubectl does not render it"
                 .formatted(isHelm ? "Helm template" : "template", start.group(), number),
             isHelm
@@ -44,6 +46,6 @@ final class TemplateText {
                 : "run lint on the rendered files");
       }
     }
-    return fault;
+    return parseError;
   }
 }

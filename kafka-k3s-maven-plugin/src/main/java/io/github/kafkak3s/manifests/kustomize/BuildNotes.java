@@ -24,10 +24,10 @@ final class BuildNotes {
   /**
    * Starts a build.
    *
-   * @param left the work budget, in units of roughly one processed value or byte
+   * @param budget the work budget, in units of roughly one processed value or byte
    */
-  BuildNotes(long left) {
-    this.left = left;
+  BuildNotes(long budget) {
+    this.left = budget;
   }
 
   /** Subtracts from the work budget. Returns false if the budget is exhausted. */
@@ -36,18 +36,18 @@ final class BuildNotes {
     return left >= 0;
   }
 
-  void add(Kustomized.Effect effect, YamlNode where, String message, String help) {
-    problems.add(new Kustomized.Problem(effect, where.place(), message, help));
+  void add(Kustomized.Effect effect, YamlNode node, String message, String help) {
+    problems.add(new Kustomized.Problem(effect, node.place(), message, help));
   }
 
   /** Records an error that makes {@code kubectl kustomize} fail. */
-  void reject(YamlNode where, String message, String help) {
-    add(Kustomized.Effect.REJECTED, where, message, help);
+  void reject(YamlNode node, String message, String help) {
+    add(Kustomized.Effect.REJECTED, node, message, help);
   }
 
   /** Records an unsupported construct and marks the resources that it may change as unresolved. */
-  void markUnresolved(List<BuiltResource> resources, YamlNode where, String what) {
-    Unresolved gap = new Unresolved(where.place(), what);
+  void markUnresolved(List<BuiltResource> resources, YamlNode node, String description) {
+    Unresolved gap = new Unresolved(node.place(), description);
     resources.forEach(resource -> resource.gap = gap);
     unresolved.add(gap);
   }

@@ -18,7 +18,7 @@ final class BuiltResource {
    * The kinds that Kustomize treats as cluster-scoped. It sets a namespace on all other kinds,
    * including cluster-scoped kinds from newer Kubernetes releases.
    */
-  private static final Set<String> CLUSTER_WIDE = Set.of("""
+  private static final Set<String> CLUSTER_SCOPED_KINDS = Set.of("""
       APIService CSIDriver CSINode CertificateSigningRequest ClusterRole ClusterRoleBinding \
       CustomResourceDefinition IngressClass MutatingWebhookConfiguration Namespace Node \
       PersistentVolume PodSecurityPolicy PriorityClass RuntimeClass StorageClass \
@@ -29,8 +29,8 @@ final class BuiltResource {
   final List<K8sObject> before = new ArrayList<>();
 
   /**
-   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or {@code
-   * nameSuffix}. Each value is a concatenation in which every affix is preceded by a slash.
+   * The name prefixes and suffixes applied so far, keyed by {@code namePrefix} or
+   * {@code nameSuffix}. Each value is a concatenation in which every affix is preceded by a slash.
    */
   final Map<String, String> affixes = new HashMap<>();
 
@@ -80,7 +80,7 @@ final class BuiltResource {
    * Returns the namespace that Kustomize assumes, or an empty string for a cluster-scoped object.
    */
   static String effectiveNamespace(K8sObject object) {
-    if (CLUSTER_WIDE.contains(object.kind()) && ApiGroups.isBuiltIn(object.group())) {
+    if (CLUSTER_SCOPED_KINDS.contains(object.kind()) && ApiGroups.isBuiltIn(object.group())) {
       return "";
     }
     return object.namespace().isEmpty() ? "default" : object.namespace();

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  */
 record FieldSpecs(List<YamlNode> specs) {
   private static final YamlNode DEFAULTS = KustomizationSchema.loadYamlResource("field-specs.yaml");
-  private static final Pattern STEP = Pattern.compile("(?<!\\\\)/");
-  private static final String LIST = "[]";
-  private static final Map<String, String> PODS = Map.of(
+  private static final Pattern PATH_SEPARATOR = Pattern.compile("(?<!\\\\)/");
+  private static final String LIST_SUFFIX = "[]";
+  private static final Map<String, String> POD_SPEC_PATHS = Map.of(
       "Pod", "spec/",
       "PodTemplate", "template/spec/",
       "CronJob", "spec/jobTemplate/spec/template/spec/");
@@ -31,9 +31,9 @@ record FieldSpecs(List<YamlNode> specs) {
    * Returns the field specs of the given transformers, including both the built-in specs and those
    * that the layer configures.
    */
-  static FieldSpecs of(Layer layer, String... uses) {
+  static FieldSpecs of(Layer layer, String... transformers) {
     Map<Object, YamlNode> specs = new LinkedHashMap<>();
-    for (String use : uses) {
+    for (String use : transformers) {
       Stream.concat(Stream.of(DEFAULTS), layer.configurations.stream())
           .flatMap(configuration -> configuration.itemsAt(use).stream())
           .forEach(spec -> specs.putIfAbsent(YamlTrees.of(spec), spec));
@@ -62,8 +62,8 @@ record FieldSpecs(List<YamlNode> specs) {
   void editMatchingFields(BuiltResource resource, YamlScalar key, UnaryOperator<YamlNode> edit) {
     for (YamlNode spec : specs) {
       if (appliesTo(spec, resource.object())) {
-        String pod = PODS.getOrDefault(resource.object().kind(), "spec/template/spec/");
-        List<String> path = List.of(STEP.split(spec.textAt("path").replace("POD/", pod)));
+        String pod = POD_SPEC_PATHS.getOrDefault(resource.object().kind(), "spec/template/spec/");
+        List<String> path = List.of(PATH_SEPARATOR.split(spec.textAt("path").replace("POD/", pod)));
         boolean isCreated = key != null
             && spec.textAt("create").equals("true")
             && path.size() < YamlLimits.LANGUAGE.depth();
@@ -76,7 +76,7 @@ record FieldSpecs(List<YamlNode> specs) {
   private static YamlNode editMatchingFields(
       YamlNode node,
       List<String> path,
-      boolean isCreated,
+      boolean createMissing,
       YamlScalar key,
       UnaryOperator<YamlNode> edit) {
     if (path.isEmpty()) {
@@ -84,17 +84,18 @@ record FieldSpecs(List<YamlNode> specs) {
     }
     if (!(node instanceof YamlMap map)) {
       return node instanceof YamlList
-          ? YamlEdits.editEach(node, item -> editMatchingFields(item, path, isCreated, key, edit))
+          ? YamlEdits.editEach(
+              node, item -> editMatchingFields(item, path, createMissing, key, edit))
           : node;
     }
     YamlMap changed = map;
-    for (String name : path.get(0).replace(LIST, "").replace("\\/", "/").split("\\|", -1)) {
+    for (String name : path.get(0).replace(LIST_SUFFIX, "").replace("\\/", "/").split("\\|", -1)) {
       YamlMap.Entry old = map.byName().get(name);
       boolean isThere = old != null && !YamlEdits.isNull(old.value());
-      if (isThere || isCreated && !path.get(0).endsWith(LIST)) {
+      if (isThere || createMissing && !path.get(0).endsWith(LIST_SUFFIX)) {
         YamlNode from = isThere ? old.value() : map.with(Map.of());
         YamlNode value =
-            editMatchingFields(from, path.subList(1, path.size()), isCreated, key, edit);
+            editMatchingFields(from, path.subList(1, path.size()), createMissing, key, edit);
         boolean isInPlace = isThere && (key == null || value.place().equals(from.place()));
         changed = changed.with(isInPlace ? old.key() : key.with(name), value);
       }

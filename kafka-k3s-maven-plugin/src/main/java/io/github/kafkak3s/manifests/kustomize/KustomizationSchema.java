@@ -24,7 +24,7 @@ import java.util.Set;
  */
 record KustomizationSchema(BuildNotes notes, boolean isStrict) {
   private static final String GROUP = "kustomize.config.k8s.io/";
-  private static final Set<String> LISTING = Set.of("apiVersion", "kind", "resources");
+  private static final Set<String> RESOURCE_LIST_FIELDS = Set.of("apiVersion", "kind", "resources");
   private static final Set<String> MAY_BE_BLANK =
       Set.of("buildMetadata generators imageTags images labels transformers validators".split(" "));
   private static final Map<String, String> TYPES =
@@ -42,7 +42,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
 
   /** Returns whether a kustomization only lists resources. */
   static boolean onlyListsResources(YamlMap fields) {
-    return LISTING.containsAll(fields.byName().keySet())
+    return RESOURCE_LIST_FIELDS.containsAll(fields.byName().keySet())
         && fields.at("resources") instanceof YamlList list
         && list.items().stream().noneMatch(item -> item.textAt().isEmpty());
   }
@@ -51,10 +51,10 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
    * Validates a kustomization and returns its fields. Field names are converted to their canonical
    * capitalization, and invalid and null fields are omitted.
    */
-  YamlMap read(YamlMap written) {
-    YamlMap fields = onlyListsResources(written)
-        ? written
-        : (YamlMap) read("", written, Table.TYPES.at("kustomization"));
+  YamlMap read(YamlMap kustomization) {
+    YamlMap fields = onlyListsResources(kustomization)
+        ? kustomization
+        : (YamlMap) read("", kustomization, Table.TYPES.at("kustomization"));
     String kind = fields.textAt("kind");
     String version = GROUP + (kind.equals("Component") ? "v1alpha1" : "v1beta1");
     if (!List.of("", "Kustomization", "Component").contains(kind)) {
@@ -64,7 +64,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
           "set kind: Kustomization");
     } else if (!List.of("", version).contains(fields.textAt("apiVersion"))) {
       reportInvalid(fields.at("apiVersion"), "the apiVersion must be " + version, "correct it");
-    } else if (written.without("apiVersion").without("kind").entries().stream()
+    } else if (kustomization.without("apiVersion").without("kind").entries().stream()
         .allMatch(entry -> YamlEdits.isNull(entry.value()))) {
       reportInvalid(fields, "the kustomization is empty", "list its files under resources:");
     }
@@ -152,7 +152,7 @@ record KustomizationSchema(BuildNotes notes, boolean isStrict) {
     return map.with(entries);
   }
 
-  private void reportInvalid(YamlNode where, String message, String help) {
-    notes.add(Kustomized.Effect.INVALID, where, message, help);
+  private void reportInvalid(YamlNode node, String message, String help) {
+    notes.add(Kustomized.Effect.INVALID, node, message, help);
   }
 }

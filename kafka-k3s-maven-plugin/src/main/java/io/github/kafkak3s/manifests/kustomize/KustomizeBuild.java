@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
  */
 public final class KustomizeBuild {
   private static final int MAX_DEPTH = 100;
-  private static final int COST = 20;
-  private static final String LOCAL = "config.kubernetes.io/local-config";
+  private static final int COST_PER_KUSTOMIZATION = 20;
+  private static final String LOCAL_CONFIG_ANNOTATION = "config.kubernetes.io/local-config";
 
   private final Map<String, List<K8sObject>> objects;
   private final ListedFiles files;
@@ -52,14 +52,16 @@ public final class KustomizeBuild {
    * @param objects the objects of each file, excluding patches
    */
   public KustomizeBuild(
-      Map<String, List<K8sObject>> objects, ListedFiles files, Collection<K8sObject> all) {
+      Map<String, List<K8sObject>> objects,
+      ListedFiles files,
+      Collection<K8sObject> allKustomizations) {
     this.objects = objects;
     this.files = files;
     // Size the work budget so that the output can be a few times larger than the input.
     long size = files.texts().values().stream().mapToLong(String::length).sum()
         + files.data().values().stream().mapToLong(bytes -> bytes.length).sum();
     this.notes = new BuildNotes(4 * size + 100_000);
-    for (K8sObject each : all) {
+    for (K8sObject each : allKustomizations) {
       K8sObject other = kustomizations.get(directory(each));
       boolean isRead = FileNames.isKustomization(each.file());
       if (other == null || isRead && !FileNames.isKustomization(other.file())) {
@@ -80,13 +82,13 @@ public final class KustomizeBuild {
   /**
    * Builds every root kustomization, starting with the one in {@code directory}.
    *
-   * @param listed the files and directories that kustomizations include
+   * @param includedPaths the files and directories that kustomizations include
    */
-  public Result build(String directory, Set<String> listed) {
+  public Result build(String directory, Set<String> includedPaths) {
     List<K8sObject> roots = new ArrayList<>(kustomizations.values());
     // Sort included kustomizations last, so that they are built as roots only if they form a cycle
     // and no other root has built them.
-    roots.sort(Comparator.comparing((K8sObject root) -> listed.contains(directory(root)))
+    roots.sort(Comparator.comparing((K8sObject root) -> includedPaths.contains(directory(root)))
         .thenComparing(root -> !directory(root).equals(directory)));
     List<BuiltResource> resources = new ArrayList<>();
     for (K8sObject root : roots) {
@@ -106,7 +108,7 @@ public final class KustomizeBuild {
     // Some listed objects were not reached if the build exceeded its work budget, so add them
     // unchanged.
     unlisted.removeIf(
-        each -> listed.contains(each.file()) && resources.add(new BuiltResource(each)));
+        each -> includedPaths.contains(each.file()) && resources.add(new BuiltResource(each)));
     return buildResult(resources, unlisted);
   }
 
@@ -197,7 +199,7 @@ public final class KustomizeBuild {
                   : " in a cycle"),
           other == null ? "add the directory, or remove the line" : "remove the line");
       layer.isIncomplete = true;
-    } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST)) {
+    } else if (open.size() >= MAX_DEPTH || !notes.spendBudget(COST_PER_KUSTOMIZATION)) {
       // Stop here to prevent exponential growth. For example, ten levels that each include the next
       // level twice would produce 1,024 copies.
       layer.addExternal(path, "so many nested kustomizations", new Kustomized.External("", ""));
@@ -330,7 +332,10 @@ public final class KustomizeBuild {
     if (!layer.vars.isEmpty()) {
       KustomizeReplacements.expandVars(layer);
     }
-    layer.resources.removeIf(resource ->
-        !resource.object().annotations().getOrDefault(LOCAL, "false").equals("false"));
+    layer.resources.removeIf(resource -> !resource
+        .object()
+        .annotations()
+        .getOrDefault(LOCAL_CONFIG_ANNOTATION, "false")
+        .equals("false"));
   }
 }

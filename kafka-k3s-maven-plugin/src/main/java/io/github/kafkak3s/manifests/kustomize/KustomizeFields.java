@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Applies the transformer fields of a kustomization, in the same order as Kustomize. */
 record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) {
-  private static final Set<String> KEEP_THEIR_NAME =
+  private static final Set<String> KINDS_NEVER_RENAMED =
       Set.of("APIService", "CustomResourceDefinition", "Namespace");
   private static final String TAG_AND_DIGEST = "(:[\\w.{}-]*)?(@sha256:[\\w.{}-]*)?";
 
@@ -79,7 +79,7 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
   private void applyNameAffix(String field, String prefix, String suffix) {
     FieldSpecs specs = FieldSpecs.of(layer, field);
     for (BuiltResource resource : layer.resources) {
-      if (!KEEP_THEIR_NAME.contains(resource.object().kind())) {
+      if (!KINDS_NEVER_RENAMED.contains(resource.object().kind())) {
         resource.rememberIdentity();
         resource.affixes.merge(field, "/" + prefix + suffix, String::concat);
         specs.editMatchingFields(

@@ -26,13 +26,13 @@ import java.util.stream.Collectors;
  * kustomization, so that findings never quote a file that contains secrets.
  */
 final class KustomizeGenerator {
-  private static final List<String> DATA = List.of("data", "binaryData");
+  private static final List<String> DATA_FIELDS = List.of("data", "binaryData");
 
   /**
    * The line length at which Kustomize wraps base64 values. The line breaks affect the content
    * hash.
    */
-  private static final int LINE = 70;
+  private static final int BASE64_LINE_LENGTH = 70;
 
   private final Layer layer;
   private final ListedFiles files;
@@ -126,13 +126,14 @@ final class KustomizeGenerator {
       return;
     }
     String encoded = Base64.getEncoder().encodeToString(bytes);
-    String lines =
-        encoded.length() < LINE ? encoded : encoded.replaceAll(".{1," + LINE + "}", "$0\n");
+    String lines = encoded.length() < BASE64_LINE_LENGTH
+        ? encoded
+        : encoded.replaceAll(".{1," + BASE64_LINE_LENGTH + "}", "$0\n");
     (isSecret ? texts : binaries).put(key.text(), new YamlMap.Entry(key, key.with(lines)));
   }
 
-  private void reject(String what, String help) {
-    layer.notes.reject(name, "the generator %s %s".formatted(name.text(), what), help);
+  private void reject(String problem, String help) {
+    layer.notes.reject(name, "the generator %s %s".formatted(name.text(), problem), help);
   }
 
   /**
@@ -204,7 +205,7 @@ final class KustomizeGenerator {
     if (!found.isEmpty()) {
       YamlMap old = resource.object().node();
       YamlMap node = old.with(object.node().byName());
-      for (String field : isMerged ? DATA : List.<String>of()) {
+      for (String field : isMerged ? DATA_FIELDS : List.<String>of()) {
         node = set(node, YamlEdits.mergeMaps(old.at(field), node.at(field)), field);
       }
       YamlMap metadata = (YamlMap) object.node().at("metadata");

@@ -65,8 +65,9 @@ final class KustomizeNames {
         .toList();
     for (boolean isExact : List.of(false, true)) {
       if (found.size() > 1) {
-        found =
-            found.stream().filter(each -> hasAffixes(each, referrer, isExact)).toList();
+        found = found.stream()
+            .filter(each -> haveMatchingAffixes(each, referrer, isExact))
+            .toList();
       }
     }
     if (found.isEmpty()) {
@@ -115,7 +116,8 @@ final class KustomizeNames {
   }
 
   /** Returns whether the most recent name prefixes and suffixes of two objects match. */
-  private static boolean hasAffixes(BuiltResource one, BuiltResource other, boolean isExact) {
+  private static boolean haveMatchingAffixes(
+      BuiltResource one, BuiltResource other, boolean isExact) {
     return Stream.of("namePrefix", "nameSuffix").allMatch(field -> {
       String own = one.affixes.getOrDefault(field, "");
       String others = other.affixes.getOrDefault(field, "");

@@ -16,11 +16,11 @@ import java.util.Map;
 /**
  * Applies the strategic merge patches and JSON patches of a kustomization.
  *
- * @param isShared whether the kustomization is a component, whose patch targets may be absent from
- *     a build
+ * @param isComponent whether the kustomization is a component, whose patch targets may be absent
+ *     from a build
  */
-record KustomizePatches(Layer layer, ListedFiles files, String directory, boolean isShared) {
-  private static final String NAME_IT =
+record KustomizePatches(Layer layer, ListedFiles files, String directory, boolean isComponent) {
+  private static final String IDENTIFY_TARGET_HELP =
       "use apiVersion, kind, name and namespace from the object's own file";
   private static final String JSON_VALUE = "\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null";
   private static final String NOT_JSON = "(?s).*(?:[^-+.\\deE\\s\\[\\]{}:,]|,\\s*+[\\]}]).*";
@@ -80,7 +80,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
         layer.notes.markUnresolved(layer.resources, entry, "a list of patches");
       } else if (part.textAt("kind").isEmpty()
           || part.textAt("metadata", "name").isEmpty()) {
-        layer.notes.reject(part, "the patch has no kind or no metadata.name", NAME_IT);
+        layer.notes.reject(part, "the patch has no kind or no metadata.name", IDENTIFY_TARGET_HELP);
       } else {
         K8sObject patch = new K8sObject((YamlMap) part);
         (hasTarget ? findPatchTargets(entry) : findObjectsNamedByPatch(patch))
@@ -112,7 +112,8 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
             namespace.isEmpty() ? "without namespace" : "in the namespace " + namespace);
     if (found.isEmpty()) {
       layer.notes.unmatchedPatches.add(patch);
-      layer.reportNoMatch(Effect.REJECTED, patch.node(), what + "does not contain", NAME_IT);
+      layer.reportNoMatch(
+          Effect.REJECTED, patch.node(), what + "does not contain", IDENTIFY_TARGET_HELP);
     } else if (found.size() > 1) {
       layer.notes.reject(patch.node(), what + "contains several times", "add a target");
     }
@@ -127,7 +128,7 @@ record KustomizePatches(Layer layer, ListedFiles files, String directory, boolea
     }
     List<BuiltResource> selected =
         layer.resources.stream().filter(target::matchesPatchTarget).toList();
-    if (selected.isEmpty() && !isShared) {
+    if (selected.isEmpty() && !isComponent) {
       layer.reportNoMatch(
           Effect.IGNORED,
           target.target(),

@@ -22,19 +22,19 @@ import java.util.regex.Pattern;
 /** Evaluates {@code replacements} and {@code vars}, which copy values between objects. */
 record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   /** Matches one segment of a field path such as {@code containers.[name=kafka].image}. */
-  private static final Pattern STEP = Pattern.compile("\\[[^\\]]*+]|(?:\\\\\\.|[^.])++");
+  private static final Pattern PATH_SEGMENT = Pattern.compile("\\[[^\\]]*+]|(?:\\\\\\.|[^.])++");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\$|\\$\\(([^()]*+)\\)");
 
   /**
    * A traversal that follows a field path and edits the values at its end.
    *
-   * @param made the YAML node whose source location is given to newly created fields, or null to
-   *     never create fields
+   * @param locationNode the YAML node whose source location is given to newly created fields, or
+   *     null to never create fields
    * @param isExact whether a filter such as {@code [name=a]} requires an exact match, as it does in
    *     a replacement's source, rather than a regular expression match
    */
-  private record Walk(YamlScalar made, boolean isExact, UnaryOperator<YamlNode> edit) {
+  private record Walk(YamlScalar locationNode, boolean isExact, UnaryOperator<YamlNode> edit) {
     /**
      * Returns {@code node} with the values at the path edited. A null node represents an absent
      * field.
@@ -46,14 +46,14 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
       String step = path.get(0);
       List<String> rest = path.subList(1, path.size());
       if (node instanceof YamlList || node == null && step.matches("\\d+|.*=.*")) {
-        return editListItems(node == null ? made.emptyList() : (YamlList) node, step, rest);
+        return editListItems(node == null ? locationNode.emptyList() : (YamlList) node, step, rest);
       }
-      if (!((node == null ? made.emptyMap() : node) instanceof YamlMap map)) {
+      if (!((node == null ? locationNode.emptyMap() : node) instanceof YamlMap map)) {
         return node;
       }
       YamlMap.Entry old = map.byName().get(step);
       return old == null
-          ? made == null ? map : map.with(made.with(step), editAtPath(null, rest))
+          ? locationNode == null ? map : map.with(locationNode.with(step), editAtPath(null, rest))
           : map.with(old.key(), editAtPath(old.value(), rest));
     }
 
@@ -72,11 +72,14 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
           isFound = true;
         }
       }
-      if (!isFound && made != null && pair.length > 1) {
-        YamlScalar value = made.with(pair[1]);
+      if (!isFound && locationNode != null && pair.length > 1) {
+        YamlScalar value = locationNode.with(pair[1]);
         items.add(editAtPath(
-            pair[0].isEmpty() ? value : made.emptyMap().with(made.with(pair[0]), value), rest));
-      } else if (made != null && step.equals(Integer.toString(items.size()))) {
+            pair[0].isEmpty()
+                ? value
+                : locationNode.emptyMap().with(locationNode.with(pair[0]), value),
+            rest));
+      } else if (locationNode != null && step.equals(Integer.toString(items.size()))) {
         items.add(editAtPath(null, rest));
       }
       return list.with(items);
@@ -84,7 +87,8 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   }
 
   private static List<String> splitFieldPath(String path) {
-    return STEP.matcher(path.isEmpty() ? "metadata.name" : path)
+    return PATH_SEGMENT
+        .matcher(path.isEmpty() ? "metadata.name" : path)
         .results()
         .map(step -> step.group().replaceAll("^\\[(.*)]$", "$1").replace("\\.", "."))
         .limit(YamlLimits.LANGUAGE.depth())
@@ -105,10 +109,10 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
   }
 
   private static void reportMissingField(
-      Layer layer, BuiltResource resource, YamlNode where, String path) {
+      Layer layer, BuiltResource resource, YamlNode node, String path) {
     if (!resource.isUnknown && resource.gap == null) {
       layer.notes.reject(
-          where,
+          node,
           "%s has no field %s"
               .formatted(resource.object().displayName(), Texts.shortenForDisplay(path)),
           path.matches(".*\\w\\[.*")

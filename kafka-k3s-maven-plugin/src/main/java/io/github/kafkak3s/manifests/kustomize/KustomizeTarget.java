@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record KustomizeTarget(YamlNode target) {
   private static final List<String> FIELDS = List.of(
       "group", "version", "kind", "namespace", "name", "labelSelector", "annotationSelector");
-  private static final Pattern COMMA = Pattern.compile(",(?![^()]*+\\))");
+  private static final Pattern REQUIREMENT_SEPARATOR = Pattern.compile(",(?![^()]*+\\))");
 
   /**
    * Matches a selector requirement: {@code !key}, {@code key}, {@code key=a}, {@code key!=a} or
@@ -87,14 +87,14 @@ record KustomizeTarget(YamlNode target) {
         && selects(target.textAt("annotationSelector"), object.annotations());
   }
 
-  private static boolean selects(String selector, Map<String, String> given) {
+  private static boolean selects(String selector, Map<String, String> labels) {
     CharSequence text = CountedText.withReadLimit(selector, MAX_STEPS);
-    for (String part : selector.isBlank() ? new String[0] : COMMA.split(text)) {
+    for (String part : selector.isBlank() ? new String[0] : REQUIREMENT_SEPARATOR.split(text)) {
       Matcher requirement = REQUIREMENT.matcher(part.strip());
       if (!requirement.matches()) {
         throw new IllegalArgumentException("no selector");
       }
-      String value = given.get(requirement.group(2));
+      String value = labels.get(requirement.group(2));
       String operator = requirement.group(3) == null ? requirement.group(1) : requirement.group(3);
       boolean isMet = requirement.group(4) == null
           ? value != null

@@ -11,21 +11,22 @@ import java.util.Set;
  * The result of evaluating the kustomizations of a bundle.
  *
  * @param changed the objects that differ from their source files
- * @param unfollowed the objects with changes that could not be evaluated, mapped to the cause
+ * @param unresolvedChanges the objects with changes that could not be evaluated, mapped to the
+ *     cause
  * @param unresolved all constructs that could not be evaluated, in kustomization order
  * @param external the unresolved constructs that add objects, mapped to the source of those objects
- * @param unknown the generated ConfigMaps and Secrets whose keys are unknown; they are still
- *     applied
+ * @param objectsWithUnknownKeys the generated ConfigMaps and Secrets whose keys are unknown; they
+ *     are still applied
  * @param unlisted the objects in files that no kustomization lists; they are not applied
  * @param unmatchedPatches the patches that match no known object; they may target objects from an
  *     external source
  */
 public record Kustomized(
     Set<K8sObject> changed,
-    Map<K8sObject, Unresolved> unfollowed,
+    Map<K8sObject, Unresolved> unresolvedChanges,
     List<Unresolved> unresolved,
     Map<Unresolved, External> external,
-    List<K8sObject> unknown,
+    List<K8sObject> objectsWithUnknownKeys,
     List<K8sObject> unlisted,
     List<K8sObject> unmatchedPatches,
     List<Problem> problems) {

@@ -48,9 +48,9 @@ final class Layer {
   }
 
   /** Records a source of objects that cannot be read. */
-  void addExternal(YamlNode where, String what, Kustomized.External source) {
-    notes.markUnresolved(List.of(), where, what);
-    notes.external.put(new Unresolved(where.place(), what), source);
+  void addExternal(YamlNode node, String description, Kustomized.External source) {
+    notes.markUnresolved(List.of(), node, description);
+    notes.external.put(new Unresolved(node.place(), description), source);
     isIncomplete = true;
   }
 
@@ -58,9 +58,9 @@ final class Layer {
    * Reports that a kustomization entry matches no object. Reports nothing if the layer is
    * incomplete, because the object may be in a resource that could not be read.
    */
-  void reportNoMatch(Kustomized.Effect effect, YamlNode where, String message, String help) {
+  void reportNoMatch(Kustomized.Effect effect, YamlNode node, String message, String help) {
     if (!isIncomplete) {
-      notes.add(effect, where, message, help);
+      notes.add(effect, node, message, help);
     }
   }
 
@@ -75,8 +75,8 @@ final class Layer {
    * Subtracts the given cost from the work budget once for each object in this layer. If the budget
    * is exhausted, marks all objects as unresolved and returns false.
    */
-  boolean spendBudgetPerObject(YamlNode entry, long each) {
-    boolean isLeft = notes.spendBudget(each * resources.size());
+  boolean spendBudgetPerObject(YamlNode entry, long costPerObject) {
+    boolean isLeft = notes.spendBudget(costPerObject * resources.size());
     if (!isLeft && resources.stream().anyMatch(resource -> resource.gap == null)) {
       notes.markUnresolved(resources, entry, "so many changes");
     }

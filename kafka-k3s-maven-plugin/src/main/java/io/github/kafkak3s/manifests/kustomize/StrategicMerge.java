@@ -24,12 +24,12 @@ import java.util.stream.Stream;
  */
 record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   private static final String DIRECTIVE = "$patch";
-  private static final String ITSELF = ".";
-  private static final Map<String, String> KEYS = Map.ofEntries(
+  private static final String MERGE_BY_VALUE = ".";
+  private static final Map<String, String> MERGE_KEYS = Map.ofEntries(
       Map.entry("containers", "name"),
       Map.entry("env", "name"),
       Map.entry("ephemeralContainers", "name"),
-      Map.entry("finalizers", ITSELF),
+      Map.entry("finalizers", MERGE_BY_VALUE),
       Map.entry("hostAliases", "ip"),
       Map.entry("imagePullSecrets", "name"),
       Map.entry("initContainers", "name"),
@@ -84,12 +84,12 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   }
 
   private static String mergeKeyValue(YamlNode item, String key) {
-    return key.equals(ITSELF) ? item.textAt() : item.textAt(key);
+    return key.equals(MERGE_BY_VALUE) ? item.textAt() : item.textAt(key);
   }
 
   /**
-   * Returns the secondary merge key of a list item: {@code protocol} for a port, or {@code
-   * whenUnsatisfiable} for a topology spread constraint.
+   * Returns the secondary merge key of a list item: {@code protocol} for a port, or
+   * {@code whenUnsatisfiable} for a topology spread constraint.
    */
   private static String secondaryKey(YamlNode item) {
     return item.textAt("protocol") + item.textAt("whenUnsatisfiable");
@@ -216,6 +216,6 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
     if (field.equals("ports")) {
       return object.is("Service") ? "port" : object.workload().isPresent() ? "containerPort" : "";
     }
-    return KEYS.getOrDefault(field, "");
+    return MERGE_KEYS.getOrDefault(field, "");
   }
 }

@@ -49,7 +49,7 @@ final class YamlEdits {
       for (YamlMap.Entry old : map.entries()) {
         YamlNode value = edit.apply(old.value());
         isChanged |= value != old.value();
-        entries.put(old.name(), new YamlMap.Entry(old.key(), value, old.first()));
+        entries.put(old.name(), new YamlMap.Entry(old.key(), value, old.originalKey()));
       }
       return isChanged ? map.with(entries) : map;
     }
@@ -78,12 +78,12 @@ final class YamlEdits {
   }
 
   /**
-   * Merges the entries of {@code more} into {@code node}. A value that is not a map counts as
+   * Merges the entries of {@code additions} into {@code node}. A value that is not a map counts as
    * empty.
    */
-  static YamlNode mergeMaps(YamlNode node, YamlNode more) {
-    if (!(node instanceof YamlMap map) || !(more instanceof YamlMap other)) {
-      return node instanceof YamlMap ? node : more;
+  static YamlNode mergeMaps(YamlNode node, YamlNode additions) {
+    if (!(node instanceof YamlMap map) || !(additions instanceof YamlMap other)) {
+      return node instanceof YamlMap ? node : additions;
     }
     Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(map.byName());
     other

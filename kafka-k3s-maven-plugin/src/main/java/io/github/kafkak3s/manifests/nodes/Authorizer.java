@@ -7,16 +7,16 @@ import java.util.Optional;
 /** A Kafka node's authorization settings, as interpreted by {@code StandardAuthorizer}. */
 public record Authorizer(Options options) {
   /** The config property that names the authorizer class. */
-  public static final String CLASS = "authorizer.class.name";
+  public static final String CLASS_NAME_PROPERTY = "authorizer.class.name";
 
   /** The config property that allows all access to resources without ACLs. */
-  public static final String EVERYONE = "allow.everyone.if.no.acl.found";
+  public static final String ALLOW_EVERYONE_PROPERTY = "allow.everyone.if.no.acl.found";
 
   /** The config property that lists the super users, separated by semicolons. */
   public static final String SUPER_USERS = "super.users";
 
   /** The prefix of user principals. */
-  public static final String USER = "User:";
+  public static final String USER_PREFIX = "User:";
 
   /** The principal of clients that do not authenticate. */
   public static final String ANONYMOUS = "User:ANONYMOUS";
@@ -24,19 +24,20 @@ public record Authorizer(Options options) {
   /** Returns whether an authorizer is configured; false if unknown. */
   public boolean isSet() {
     return options
-        .withImageDefaults(CLASS)
+        .withImageDefaults(CLASS_NAME_PROPERTY)
         .filter(option -> !option.raw().isBlank())
         .isPresent();
   }
 
   /** Returns whether there is definitely no authorizer, so all clients have full access. */
   public boolean isAbsent() {
-    return !isSet() && (options.complete() || options.withImageDefaults(CLASS).isPresent());
+    return !isSet()
+        && (options.complete() || options.withImageDefaults(CLASS_NAME_PROPERTY).isPresent());
   }
 
   /** Returns whether even unauthenticated clients have access without an ACL; false if unknown. */
   public boolean isOpen() {
-    return options.flag(EVERYONE).orElse(false)
+    return options.flag(ALLOW_EVERYONE_PROPERTY).orElse(false)
         || superUsers().filter(users -> users.contains(ANONYMOUS)).isPresent();
   }
 

@@ -52,10 +52,10 @@ final class ConfigSources {
     return collect(true, unreadFile);
   }
 
-  private OptionsBuilder collect(boolean isMeant, Optional<ConfigFile> unreadFile) {
+  private OptionsBuilder collect(boolean isDeclared, Optional<ConfigFile> unreadFile) {
     OptionsBuilder options = new OptionsBuilder(
         node.main().environment(),
-        isMeant,
+        isDeclared,
         node.pod().namespace().isEmpty() ? Optional.of(namespace) : Optional.empty());
     if (unreadFile.isPresent() && unreadFile.get().properties().isPresent()) {
       options.addPropertiesFile(unreadFile.get().properties().get(), OptionOrigin.FILE);
@@ -64,7 +64,7 @@ final class ConfigSources {
       case IMAGE -> addEntrypointConfig(options);
       case COMMAND -> addCommandConfig(options);
       case UNKNOWN -> {
-        if (isMeant && !node.image().isKnown()) {
+        if (isDeclared && !node.image().isKnown()) {
           addGuessedVariables(options);
         }
         options.markIncomplete();
@@ -80,8 +80,8 @@ final class ConfigSources {
     return options;
   }
 
-  private void recordUnresolved(String what) {
-    unresolved.add(new Unresolved(node.main().program().place(), what));
+  private void recordUnresolved(String description) {
+    unresolved.add(new Unresolved(node.main().program().place(), description));
   }
 
   /**
@@ -92,13 +92,13 @@ final class ConfigSources {
   private void addGuessedVariables(OptionsBuilder options) {
     boolean hasBoth = node.main().environment().all().stream()
         .anyMatch(variable -> variable.name().startsWith("KAFKA_CFG_"));
-    options.environment(variable -> KafkaImage.CONFLUENT
+    options.addEnvironmentVariables(variable -> KafkaImage.CONFLUENT
         .propertyForVariable(variable)
         .filter(name -> !hasBoth
             || catalogue.findBrokerProperty(name).isPresent()
             || name.startsWith("listener.name.")));
     if (hasBoth) {
-      options.environment(KafkaImage.BITNAMI::propertyForVariable);
+      options.addEnvironmentVariables(KafkaImage.BITNAMI::propertyForVariable);
     }
   }
 
@@ -140,10 +140,10 @@ final class ConfigSources {
       recordUnresolved("the image's entrypoint, parts of which the start script changes");
     }
     boolean hasFile = addFile(options);
-    boolean mayHaveFile = !hasFile && addHiddenFile(options);
+    boolean mayHaveFile = !hasFile && recordUnavailableFile(options);
     boolean fileWins = hasFile && image == KafkaImage.BITNAMI;
     if (!fileWins) {
-      options.environment(image::propertyForVariable);
+      options.addEnvironmentVariables(image::propertyForVariable);
     }
     // Apache images use their default file only if nothing else is configured.
     if (image.isApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
@@ -158,7 +158,7 @@ final class ConfigSources {
    * Looks for a properties file that the image may read from a mount whose content is not in the
    * bundle. Records the first such file as unresolved, and returns whether there is one.
    */
-  private boolean addHiddenFile(OptionsBuilder options) {
+  private boolean recordUnavailableFile(OptionsBuilder options) {
     for (String path : node.image().mountedPropertiesFiles()) {
       if (node.files().mayHold(path)) {
         Optional<Container.Mount> mount = node.container().mountOf(path);

@@ -27,7 +27,7 @@ public record DeletedLogDirectory(
       "-user");
 
   /** Typical entries of a log directory, used to test whether a glob matches all of its content. */
-  private static final List<String> CONTENT = List.of("orders-0", "meta.properties");
+  private static final List<String> SAMPLE_ENTRIES = List.of("orders-0", "meta.properties");
 
   /**
    * Returns the first command that always wipes a log directory of the node. Conditional and
@@ -40,7 +40,7 @@ public record DeletedLogDirectory(
     for (ContainerRun run : node.runs()) {
       for (Command command : run.commands()) {
         for (LogDirectory directory : node.logDirectories()) {
-          if (command.certain() && wipesDirectory(run.container(), command, directory)) {
+          if (command.alwaysRuns() && wipesDirectory(run.container(), command, directory)) {
             return Optional.of(new DeletedLogDirectory(
                 run.container(), command.text(), command.place(), directory));
           }
@@ -147,7 +147,7 @@ public record DeletedLogDirectory(
       return false;
     }
     for (int i = 0; i < wanted.length; i++) {
-      List<String> names = i < segments.length ? List.of(segments[i]) : CONTENT;
+      List<String> names = i < segments.length ? List.of(segments[i]) : SAMPLE_ENTRIES;
       for (String name : names) {
         if (!(isPattern
             ? globToPattern(wanted[i]).matcher(name).matches()

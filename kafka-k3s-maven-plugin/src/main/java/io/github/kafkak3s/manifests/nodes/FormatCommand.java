@@ -15,25 +15,25 @@ import java.util.Optional;
  * @param guard the safeguard that stops a controller from formatting an empty disk
  * @param place the location of the format step
  * @param words the arguments after {@code format}, if known
- * @param unwritten the files that are passed as arguments but do not exist yet, because the script
- *     writes them only later
- * @param missing the path of the properties file passed to the command, if that file definitely
- *     does not exist
+ * @param filesWrittenLater the files that are passed as arguments but do not exist yet, because the
+ *     script writes them only later
+ * @param missingConfigFile the path of the properties file passed to the command, if that file
+ *     definitely does not exist
  * @param options the configuration that the command reads, if it differs from the file that Kafka
  *     reads
  * @param container the container that runs the command, if any
  * @param target the node ID and directories that a script formats, if known
  */
 public record FormatCommand(
-    By by,
+    Formatter formatter,
     Optional<String> clusterId,
     Place clusterIdPlace,
     boolean isRandom,
     Guard guard,
     Place place,
     List<ShellText> words,
-    List<String> unwritten,
-    Optional<String> missing,
+    List<String> filesWrittenLater,
+    Optional<String> missingConfigFile,
     Optional<Options> options,
     Optional<Container> container,
     Optional<FormatTarget> target) {
@@ -55,7 +55,7 @@ public record FormatCommand(
   }
 
   /** The component that formats the disk. */
-  public enum By {
+  public enum Formatter {
     /** Nothing formats the disk, so the node cannot start with an empty volume. */
     NOTHING,
     /** The image's own entrypoint. */

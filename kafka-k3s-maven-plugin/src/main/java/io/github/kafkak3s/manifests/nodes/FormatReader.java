@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kafka.KafkaImage;
 import io.github.kafkak3s.core.kafka.OptionCatalogue;
 import io.github.kafkak3s.manifests.files.ManifestSet;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
 import io.github.kafkak3s.manifests.shell.LocatedText;
 import io.github.kafkak3s.manifests.shell.ScriptRun;
@@ -36,7 +36,7 @@ record FormatReader(
    * Matches commands that may format a disk indirectly: a wrapped kafka-storage call, the Java
    * classes behind that tool, or an image's entrypoint scripts.
    */
-  private static final Pattern INDIRECT = Pattern.compile(
+  private static final Pattern INDIRECT_FORMAT_CALL = Pattern.compile(
       "(?:kafka-storage(?:[.]sh)?|StorageTool) format|KafkaDockerWrapper|/docker/ensure|/kafka/setup[.]sh");
 
   FormatCommand read() {
@@ -48,10 +48,10 @@ record FormatReader(
       }
     }
     if (node.changesEntrypoint()) {
-      return withoutFormatStep(By.UNKNOWN, main.program().place());
+      return withoutFormatStep(Formatter.UNKNOWN, main.program().place());
     }
     if (isZooKeeper && !node.image().isApache()) {
-      return withoutFormatStep(By.NOTHING, main.program().place());
+      return withoutFormatStep(Formatter.NOTHING, main.program().place());
     }
     if (main.kind() == ProcessLaunch.Kind.ENTRYPOINT) {
       return readEntrypointFormat(main.environment());
@@ -65,13 +65,13 @@ record FormatReader(
           && launch.runs().stream().noneMatch(FormatReader::mayFormat);
     }
     return withoutFormatStep(
-        isFollowed ? By.NOTHING : By.UNKNOWN, main.program().place());
+        isFollowed ? Formatter.NOTHING : Formatter.UNKNOWN, main.program().place());
   }
 
   /** Returns whether a script may format the disk without calling kafka-storage directly. */
   private static boolean mayFormat(ScriptRun run) {
     return run.commands().stream()
-            .anyMatch(command -> INDIRECT.matcher(command.text()).find())
+            .anyMatch(command -> INDIRECT_FORMAT_CALL.matcher(command.text()).find())
         || run.files().entrySet().stream()
             .anyMatch(file -> file.getKey().endsWith("/meta.properties")
                 && !file.getValue().text().raw().isEmpty());
@@ -81,14 +81,14 @@ record FormatReader(
     return node.container().envPlace();
   }
 
-  private FormatCommand withoutFormatStep(By by, Place place) {
-    return formatWithoutScript(by, Optional.empty(), envPlace(), false, place);
+  private FormatCommand withoutFormatStep(Formatter formatter, Place place) {
+    return formatWithoutScript(formatter, Optional.empty(), envPlace(), false, place);
   }
 
   private static FormatCommand formatWithoutScript(
-      By by, Optional<String> id, Place idPlace, boolean isRandom, Place place) {
+      Formatter formatter, Optional<String> id, Place idPlace, boolean isRandom, Place place) {
     return new FormatCommand(
-        by,
+        formatter,
         id,
         idPlace,
         isRandom,
@@ -118,15 +118,15 @@ record FormatReader(
       }
     }
     return new FormatCommand(
-        By.SCRIPT,
+        Formatter.SCRIPT,
         known,
         place,
-        known.isEmpty() && launch.makesIds(),
+        known.isEmpty() && launch.generatesRandomId(),
         detectGuard(launch),
         call.program().place(),
         call.arguments().stream().map(LocatedWord::text).toList(),
-        call.unwritten(),
-        call.missing(),
+        call.filesWrittenLater(),
+        call.missingConfigFile(),
         readFormatConfig(launch, call),
         Optional.of(call.container()),
         findFormatTarget(launch, call));
@@ -142,7 +142,10 @@ record FormatReader(
     boolean isEdited = node.launches().stream()
         .flatMap(each -> each.written().keySet().stream())
         .anyMatch(path -> path.endsWith("/meta.properties"));
-    if (calls > 1 || isEdited || call.config().isEmpty() || call.missing().isPresent()) {
+    if (calls > 1
+        || isEdited
+        || call.config().isEmpty()
+        || call.missingConfigFile().isPresent()) {
       return Optional.empty();
     }
     String path = call.config().get();
@@ -213,7 +216,7 @@ record FormatReader(
 
   private FormatCommand readEntrypointFormat(Environment environment) {
     if (!node.image().isKnown()) {
-      return withoutFormatStep(By.UNKNOWN, envPlace());
+      return withoutFormatStep(Formatter.UNKNOWN, envPlace());
     }
     return node.image() == KafkaImage.BITNAMI
         ? readBitnamiFormat(environment)
@@ -236,7 +239,8 @@ record FormatReader(
     if (otherwise.isPresent() && environment.complete()) {
       return readEntrypointFormat(otherwise, place, false);
     }
-    return withoutFormatStep(environment.complete() ? By.NOTHING : By.UNKNOWN, envPlace());
+    return withoutFormatStep(
+        environment.complete() ? Formatter.NOTHING : Formatter.UNKNOWN, envPlace());
   }
 
   /**
@@ -251,14 +255,15 @@ record FormatReader(
 
   private FormatCommand readBitnamiFormat(Environment environment) {
     FormatCommand given = readFormatFromClusterIdVariable(environment);
-    boolean isGiven =
-        given.by() == By.IMAGE && given.clusterId().filter(String::isEmpty).isEmpty();
-    return isGiven || given.by() == By.UNKNOWN
+    boolean isGiven = given.formatter() == Formatter.IMAGE
+        && given.clusterId().filter(String::isEmpty).isEmpty();
+    return isGiven || given.formatter() == Formatter.UNKNOWN
         ? given
         : readEntrypointFormat(Optional.empty(), envPlace(), true);
   }
 
   private FormatCommand readEntrypointFormat(Optional<String> id, Place place, boolean isRandom) {
-    return formatWithoutScript(By.IMAGE, id, place, isRandom, node.container().place());
+    return formatWithoutScript(
+        Formatter.IMAGE, id, place, isRandom, node.container().place());
   }
 }

@@ -29,11 +29,11 @@ public record FormatTarget(
    * Returns a key that identifies a directory in every container, even if the containers mount its
    * volume at different paths.
    */
-  private static List<String> location(LogDirectory directory, Container seenFrom) {
+  private static List<String> location(LogDirectory directory, Container mountingContainer) {
     return directory
         .mount()
         .map(mount -> List.of(
             "volume", mount.volume(), ContainerFiles.toPathInVolume(mount, directory.path())))
-        .orElse(List.of("container", seenFrom.name(), directory.path()));
+        .orElse(List.of("container", mountingContainer.name(), directory.path()));
   }
 }

@@ -55,7 +55,7 @@ public final class InSyncProbe {
    * generated with an older defaults version use that script.
    */
   private static boolean isScript(KafkaNode node, String path) {
-    ConfigFile file = node.started().files().configs().get(path);
+    ConfigFile file = node.resolvedPod().files().configs().get(path);
     return file != null
         && file.text().text().valueIfKnown().filter(InSyncScript::matches).isPresent();
   }

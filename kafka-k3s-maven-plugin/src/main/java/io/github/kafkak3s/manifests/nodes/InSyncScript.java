@@ -25,9 +25,10 @@ public record InSyncScript(String config, String scratch, String process, String
    * Matches the script with any parameter values, as long as each value is a single word or a
    * simple command line.
    */
-  private static final Pattern ANY = Pattern.compile(Arrays.stream(TEMPLATE.split("@[a-z]+@", -1))
-      .map(Pattern::quote)
-      .collect(Collectors.joining("[\\w ./=-]*")));
+  private static final Pattern SCRIPT_PATTERN =
+      Pattern.compile(Arrays.stream(TEMPLATE.split("@[a-z]+@", -1))
+          .map(Pattern::quote)
+          .collect(Collectors.joining("[\\w ./=-]*")));
 
   /** Returns the script with the parameters filled in. */
   public String text() {
@@ -40,6 +41,6 @@ public record InSyncScript(String config, String scratch, String process, String
 
   /** Returns whether a text is this script, with any parameter values. */
   static boolean matches(String text) {
-    return ANY.matcher(text).matches();
+    return SCRIPT_PATTERN.matcher(text).matches();
   }
 }

@@ -14,11 +14,12 @@ import java.util.function.IntFunction;
  * The source of a SASL listener's login modules. As in Kafka's {@code JaasContext}, the
  * per-mechanism config property takes precedence over the JVM's JAAS file.
  *
- * @param by the name of the config property, or the path of the JAAS file
+ * @param sourceName the name of the config property, or the path of the JAAS file
  * @param jaas the parsed JAAS configuration
  * @param places maps a 1-based line number to its source location
  */
-public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<Place> places) {
+public record JaasSource(
+    String sourceName, boolean isFile, JaasText jaas, IntFunction<Place> places) {
   /** The JAAS config property. Brokers read it only with a listener and mechanism prefix. */
   public static final String OPTION = "sasl.jaas.config";
 
@@ -38,7 +39,7 @@ public record JaasSource(String by, boolean isFile, JaasText jaas, IntFunction<P
     Optional<NodeOption> written = node.declared().findExplicit(name);
     return written.isEmpty()
         ? ofFile(node)
-        : JaasText.option(written.get().text().raw())
+        : JaasText.parsePropertyValue(written.get().text().raw())
             .map(
                 jaas -> new JaasSource(name, false, jaas, line -> written.get().definitionPlace()));
   }

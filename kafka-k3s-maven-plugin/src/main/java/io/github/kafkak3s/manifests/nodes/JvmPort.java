@@ -35,9 +35,9 @@ public record JvmPort(Owner owner, int number, Variable variable) {
   /**
    * The variables that hold a JMX port. The images copy {@code KAFKA_JMX_PORT} to {@code JMX_PORT}.
    */
-  private static final List<String> PORTS = List.of("JMX_PORT", "KAFKA_JMX_PORT");
+  private static final List<String> JMX_PORT_VARIABLES = List.of("JMX_PORT", "KAFKA_JMX_PORT");
 
-  private static final List<String> OPTIONS =
+  private static final List<String> JVM_OPTION_VARIABLES =
       List.of("KAFKA_JMX_OPTS", "KAFKA_OPTS", "EXTRA_ARGS", "JAVA_TOOL_OPTIONS");
   private static final Pattern JMX =
       Pattern.compile("-Dcom\\.sun\\.management\\.jmxremote\\.port=([0-9]{1,5})(?![0-9])");
@@ -58,9 +58,9 @@ public record JvmPort(Owner owner, int number, Variable variable) {
     List<JvmPort> ports = new ArrayList<>();
     for (Variable variable : node.environment().all()) {
       String text = variable.isSecret() ? "" : variable.value().orElse("");
-      if (PORTS.contains(variable.name())) {
+      if (JMX_PORT_VARIABLES.contains(variable.name())) {
         add(Owner.JMX, text.trim(), variable, ports);
-      } else if (OPTIONS.contains(variable.name())) {
+      } else if (JVM_OPTION_VARIABLES.contains(variable.name())) {
         addAll(Owner.JMX, JMX.matcher(text), variable, ports);
         addAll(Owner.AGENT, AGENT.matcher(text), variable, ports);
         addAll(Owner.DEBUGGER, DEBUGGER.matcher(text), variable, ports);
@@ -73,7 +73,7 @@ public record JvmPort(Owner owner, int number, Variable variable) {
     return variable.place();
   }
 
-  public boolean isOfAgent() {
+  public boolean isAgentPort() {
     return owner != Owner.JMX;
   }
 

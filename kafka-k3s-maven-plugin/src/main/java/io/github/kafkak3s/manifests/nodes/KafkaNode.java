@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 /**
  * A pod that runs Kafka, as inferred from the manifests.
  *
- * @param started the analysis of how the pod starts Kafka
+ * @param resolvedPod the analysis of how the pod starts Kafka
  * @param release the Kafka release to check against: the release in the image tag, the nearest
  *     known release, or the newest if the tag has no version
  * @param isReleaseKnown whether the image tag identifies this release or its minor version
@@ -53,7 +53,7 @@ import java.util.regex.Pattern;
  * @param runs the script runs of the init containers and the Kafka container, in order
  */
 public record KafkaNode(
-    ResolvedPod started,
+    ResolvedPod resolvedPod,
     KafkaRelease release,
     boolean isReleaseKnown,
     FormatCommand format,
@@ -67,7 +67,7 @@ public record KafkaNode(
     Optional<Voters> voters,
     List<ContainerRun> runs) {
 
-  private static final Pattern RECORDS = Pattern.compile(".*(data|logs?)(/.*)?");
+  private static final Pattern DATA_MOUNT_PATH = Pattern.compile(".*(data|logs?)(/.*)?");
   private static final Pattern REFERENCE = Pattern.compile("[$][{(]?([A-Za-z_][A-Za-z0-9_]*)");
 
   /** Two nodes are equal if they represent the same pod. */
@@ -84,30 +84,30 @@ public record KafkaNode(
   }
 
   public PodIdentity pod() {
-    return started.pod();
+    return resolvedPod.pod();
   }
 
   public Workload workload() {
-    return started.pod().workload();
+    return resolvedPod.pod().workload();
   }
 
   /** Returns the zero-based index of the pod within its workload. */
   public int index() {
-    return started.pod().index();
+    return resolvedPod.pod().index();
   }
 
   /** Returns the pod name. It ends in {@code -?} if Kubernetes generates a random suffix. */
   public String podName() {
-    return started.podName();
+    return resolvedPod.podName();
   }
 
   public Container container() {
-    return started.container();
+    return resolvedPod.container();
   }
 
   /** Returns the image family whose startup conventions the container follows. */
   public KafkaImage image() {
-    return started.image();
+    return resolvedPod.image();
   }
 
   /** Returns the uid that Kafka runs as: {@code runAsUser}, or the default of a known image. */
@@ -123,11 +123,11 @@ public record KafkaNode(
 
   /** Returns the environment variables of the Kafka process. */
   public Environment environment() {
-    return started.main().environment();
+    return resolvedPod.main().environment();
   }
 
   public KafkaStart start() {
-    return started.start();
+    return resolvedPod.start();
   }
 
   /** Returns whether the image's own entrypoint starts Kafka. */
@@ -164,12 +164,12 @@ public record KafkaNode(
    * container.
    */
   public Collection<ConfigFile> files() {
-    return started.files().configs().values();
+    return resolvedPod.files().configs().values();
   }
 
   /** Returns the mounted properties file that Kafka or the image reads, if any. */
   public Optional<ConfigFile> propertiesFileInUse() {
-    return started.propertiesFileInUse();
+    return resolvedPod.propertiesFileInUse();
   }
 
   /** Returns the config property that sets the node ID: {@code node.id} or {@code broker.id}. */
@@ -193,7 +193,7 @@ public record KafkaNode(
   }
 
   /** Returns whether the node is a dedicated controller. */
-  public boolean isOnlyController() {
+  public boolean isDedicatedController() {
     return isController() && !isBroker();
   }
 
@@ -265,7 +265,7 @@ public record KafkaNode(
    * that it should.
    */
   public boolean isDataMount(Container.Mount mount) {
-    return RECORDS.matcher(mount.path()).matches()
+    return DATA_MOUNT_PATH.matcher(mount.path()).matches()
         || logDirectories.stream()
             .anyMatch(directory -> directory.mount().equals(Optional.of(mount)));
   }

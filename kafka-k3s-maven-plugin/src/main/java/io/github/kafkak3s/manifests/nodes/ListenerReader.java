@@ -19,9 +19,10 @@ public final class ListenerReader {
   /**
    * Returns the listeners, or an empty list if they are unknown or malformed.
    *
-   * @param byPodIp the names of the listeners that are advertised by the IP address of the pod
+   * @param podIpListeners the names of the listeners that are advertised by the IP address of the
+   *     pod
    */
-  static List<NodeListener> read(Options options, Set<String> byPodIp) {
+  static List<NodeListener> read(Options options, Set<String> podIpListeners) {
     List<ListenerAddress> bound = parseAddresses(options, "listeners");
     Map<String, ListenerAddress> advertised = new LinkedHashMap<>();
     for (ListenerAddress address : parseAddresses(options, "advertised.listeners")) {
@@ -44,7 +45,7 @@ public final class ListenerReader {
           address.name(),
           address,
           Optional.ofNullable(advertised.get(address.name())),
-          byPodIp.contains(address.name()),
+          podIpListeners.contains(address.name()),
           isController,
           protocol,
           ClientCertificate.of(options, address.name(), protocol)));

@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param option the config property that sets the directory
  * @param mount the volume mount that contains the directory, if any
  * @param volume the volume claim template, PVC or volume, if any
- * @param hiddenBy the path of a {@code VOLUME} declared by the image that is below the mount and
- *     contains the directory, if any; the container runtime mounts ephemeral storage at that path
+ * @param shadowingImageVolume the path of a {@code VOLUME} declared by the image that is below the
+ *     mount and contains the directory, if any; the container runtime mounts ephemeral storage at
+ *     that path
  */
 public record LogDirectory(
     String path,
@@ -24,7 +25,7 @@ public record LogDirectory(
     Optional<Container.Mount> mount,
     Kind kind,
     Optional<YamlMap> volume,
-    Optional<String> hiddenBy) {
+    Optional<String> shadowingImageVolume) {
   /** The type of storage behind a log directory. */
   public enum Kind {
     /** A volume claim template of the StatefulSet, which gives each pod its own PVC. */
@@ -89,7 +90,7 @@ public record LogDirectory(
 
   /** Returns whether data in the directory survives the deletion of the pod. */
   public boolean isPersistent() {
-    return isOnPersistentVolume() && hiddenBy.isEmpty();
+    return isOnPersistentVolume() && shadowingImageVolume.isEmpty();
   }
 
   /** Returns whether the directory is under the mount of a volume that outlives the pod. */

@@ -20,11 +20,12 @@ record LogDirectoryReader(
     Workload workload, Container container, ManifestSet set, List<ContainerRun> runs) {
 
   /**
-   * Returns the directories from {@code log.dirs} (or {@code log.dir}) and {@code
-   * metadata.log.dir}. If a container with an unknown image sets none of these, its data is assumed
-   * to be on its persistent volume, or in the container's file system if it has no such volume.
+   * Returns the directories from {@code log.dirs} (or {@code log.dir}) and
+   * {@code metadata.log.dir}. If a container with an unknown image sets none of these, its data is
+   * assumed to be on its persistent volume, or in the container's file system if it has no such
+   * volume.
    */
-  List<LogDirectory> read(Options options, boolean isOwnImage) {
+  List<LogDirectory> read(Options options, boolean isCustomImage) {
     Map<String, LogDirectory> directories = new LinkedHashMap<>();
     Optional<NodeOption> dirs = options.withDefaults("log.dirs");
     if (dirs.isEmpty()
@@ -38,7 +39,7 @@ record LogDirectoryReader(
     if (metadata.isPresent()) {
       add(metadata.get(), directories);
     }
-    if (directories.isEmpty() && isOwnImage && dirs.isEmpty()) {
+    if (directories.isEmpty() && isCustomImage && dirs.isEmpty()) {
       return List.of(guessLogDirectory(options.placeOfAbsent()));
     }
     return List.copyOf(directories.values());
@@ -55,14 +56,14 @@ record LogDirectoryReader(
         path, NodeOption.ofDefault("log.dirs", path, place, OptionOrigin.IMAGE));
   }
 
-  private void add(NodeOption fact, Map<String, LogDirectory> directories) {
-    for (String item : Options.splitCommaList(fact.value().orElse(""))) {
+  private void add(NodeOption property, Map<String, LogDirectory> directories) {
+    for (String item : Options.splitCommaList(property.value().orElse(""))) {
       String directory = item.startsWith("/") ? "" : container.node().textAt("workingDir");
       String path = ((directory.isEmpty() ? "" : directory + "/") + item)
           .replaceAll("/(?:[.]?/)++", "/")
           .replaceFirst("(?<=.)/$", "");
       if (container.mountOf(path).isPresent() || !isLinked(path)) {
-        directories.putIfAbsent(path, resolveLogDirectory(path, fact));
+        directories.putIfAbsent(path, resolveLogDirectory(path, property));
       }
     }
   }
@@ -79,11 +80,11 @@ record LogDirectoryReader(
         .anyMatch(link -> (path + "/").startsWith(link + "/"));
   }
 
-  private LogDirectory resolveLogDirectory(String path, NodeOption fact) {
+  private LogDirectory resolveLogDirectory(String path, NodeOption property) {
     Optional<Mount> mount = container.mountOf(path);
     if (mount.isEmpty()) {
       return new LogDirectory(
-          path, fact, mount, Kind.CONTAINER, Optional.empty(), Optional.empty());
+          path, property, mount, Kind.CONTAINER, Optional.empty(), Optional.empty());
     }
     Optional<YamlMap> template = workload.findClaimTemplate(mount.get().volume());
     Optional<YamlMap> volume =
@@ -100,7 +101,7 @@ record LogDirectoryReader(
         template.isPresent() ? template : volume.flatMap(this::findVolumeClaim);
     return new LogDirectory(
         path,
-        fact,
+        property,
         mount,
         kind,
         claim.isPresent() ? claim : volume,

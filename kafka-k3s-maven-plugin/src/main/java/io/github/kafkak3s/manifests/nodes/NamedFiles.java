@@ -15,12 +15,12 @@ public final class NamedFiles {
    *
    * @param options the node's declared configuration
    */
-  public static List<String> of(Options options, NodeOption fact) {
-    if (fact.name().endsWith("store.location")) {
-      return fact.value().map(String::trim).stream().toList();
+  public static List<String> of(Options options, NodeOption property) {
+    if (property.name().endsWith("store.location")) {
+      return property.value().map(String::trim).stream().toList();
     }
     List<String> files = new ArrayList<>();
-    for (ProviderReference reference : ProviderReference.of(fact.raw())) {
+    for (ProviderReference reference : ProviderReference.of(property.raw())) {
       String type =
           options.value("config.providers." + reference.provider() + ".class").orElse("");
       if (type.endsWith(".DirectoryConfigProvider")) {

@@ -34,8 +34,8 @@ public record NodeOption(
     return new NodeOption(name, ShellText.of(value), value, place, place, origin, Optional.empty());
   }
 
-  NodeOption with(ShellText other) {
-    return new NodeOption(name, other, raw, keyPlace, valuePlace, origin, variable);
+  NodeOption with(ShellText newText) {
+    return new NodeOption(name, newText, raw, keyPlace, valuePlace, origin, variable);
   }
 
   /** Returns the value, or empty if part of it is only known at run time. */
@@ -71,7 +71,7 @@ public record NodeOption(
   }
 
   /** Returns whether the property is set explicitly, as opposed to an image or Kafka default. */
-  public boolean isWritten() {
+  public boolean isExplicit() {
     return origin != OptionOrigin.IMAGE && origin != OptionOrigin.KAFKA;
   }
 

@@ -34,9 +34,9 @@ import java.util.stream.Collectors;
 
 /** Reads the pods of workloads as Kafka nodes. Not thread-safe. */
 public final class NodeReader {
-  private static final Set<String> BATCH = Set.of("Job", "CronJob");
+  private static final Set<String> BATCH_KINDS = Set.of("Job", "CronJob");
 
-  private static final String ADVERTISED = "advertised.listeners";
+  private static final String ADVERTISED_LISTENERS = "advertised.listeners";
 
   /**
    * The IP address that is substituted for the pod IP during analysis. It is from a range reserved
@@ -56,11 +56,12 @@ public final class NodeReader {
   /**
    * Creates a reader.
    *
-   * @param declared the Kafka release declared in kafka.yaml
+   * @param declaredRelease the Kafka release declared in kafka.yaml
    */
-  public NodeReader(ManifestSet set, Optional<KafkaRelease> declared, OptionCatalogues catalogues) {
+  public NodeReader(
+      ManifestSet set, Optional<KafkaRelease> declaredRelease, OptionCatalogues catalogues) {
     this.set = set;
-    this.declaredRelease = declared;
+    this.declaredRelease = declaredRelease;
     this.catalogues = catalogues;
     ConfigObjects objects = new ConfigObjects(set);
     this.starts = new StartReader(objects);
@@ -77,7 +78,7 @@ public final class NodeReader {
    * Returns the Kafka nodes of a workload in pod order, or an empty list if it does not run Kafka.
    */
   public List<KafkaNode> read(Workload workload) {
-    if (BATCH.contains(workload.object().kind())) {
+    if (BATCH_KINDS.contains(workload.object().kind())) {
       return List.of();
     }
     List<ResolvedPod> started = new ArrayList<>();
@@ -104,7 +105,7 @@ public final class NodeReader {
     for (ResolvedPod node : started) {
       nodes.add(buildNode(node, read));
     }
-    noteUnknownValues(nodes);
+    recordUnknownValues(nodes);
     return List.copyOf(nodes);
   }
 
@@ -112,11 +113,11 @@ public final class NodeReader {
    * Records the config properties whose values are only known at run time, as a single unresolved
    * entry for the workload.
    */
-  private void noteUnknownValues(List<KafkaNode> nodes) {
+  private void recordUnknownValues(List<KafkaNode> nodes) {
     Map<String, Place> places = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       for (NodeOption fact : node.effective().all()) {
-        if (fact.value().isEmpty() && !needsNoNote(fact, node.effective())) {
+        if (fact.value().isEmpty() && !canIgnoreUnknownValue(fact, node.effective())) {
           places.putIfAbsent(fact.name(), fact.valuePlace());
         }
       }
@@ -134,36 +135,38 @@ public final class NodeReader {
    * secret, if only listener host names are unknown, or if another rule reports that the source of
    * the value is missing.
    */
-  private static boolean needsNoNote(NodeOption fact, Options options) {
-    String name = fact.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
+  private static boolean canIgnoreUnknownValue(NodeOption property, Options options) {
+    String name = property.name().replaceFirst("^listener\\.name\\.[^.]+\\.(?=ssl\\.)", "");
     Optional<KafkaOption> option = options.catalogue().findBrokerProperty(name);
     boolean isPassword = option.isPresent() && option.get().type() == KafkaOption.Type.PASSWORD
-        || fact.name().endsWith("sasl.jaas.config")
-        || fact.name().endsWith("password");
-    boolean isHeld = fact.variable().isPresent()
-        && (fact.variable().get().isSecret()
-            || fact.variable().get().source() == Variable.Source.CONFIG_MAP);
-    boolean isProvided = Placeholders.findReferences(fact.raw()).stream()
+        || property.name().endsWith("sasl.jaas.config")
+        || property.name().endsWith("password");
+    boolean isHeld = property.variable().isPresent()
+        && (property.variable().get().isSecret()
+            || property.variable().get().source() == Variable.Source.CONFIG_MAP);
+    boolean isProvided = Placeholders.findReferences(property.raw()).stream()
         .anyMatch(reference -> !reference.provider().isEmpty());
-    boolean isReadable = fact.name().endsWith("listeners") && !fact.addresses().isEmpty();
+    boolean isReadable =
+        property.name().endsWith("listeners") && !property.addresses().isEmpty();
     return isPassword
         || isReadable
         || isHeld
         || isProvided && options.findExplicit("config.providers").isEmpty();
   }
 
-  private KafkaNode buildNode(ResolvedPod started, Set<String> read) {
-    ImageRef image = started.container().image();
+  private KafkaNode buildNode(ResolvedPod resolvedPod, Set<String> filesInUse) {
+    ImageRef image = resolvedPod.container().image();
     ReleaseReader release = ReleaseReader.of(image, declaredRelease);
-    KafkaNode node = buildNode(started, read, release);
+    KafkaNode node = buildNode(resolvedPod, filesInUse, release);
     return node.isZooKeeper() && release.isGuess(image)
-        ? buildNode(started, read, ReleaseReader.LAST_WITH_ZOOKEEPER)
+        ? buildNode(resolvedPod, filesInUse, ReleaseReader.LAST_WITH_ZOOKEEPER)
         : node;
   }
 
-  private KafkaNode buildNode(ResolvedPod started, Set<String> read, ReleaseReader release) {
-    Container container = started.container();
-    Workload workload = started.pod().workload();
+  private KafkaNode buildNode(
+      ResolvedPod resolvedPod, Set<String> filesInUse, ReleaseReader release) {
+    Container container = resolvedPod.container();
+    Workload workload = resolvedPod.pod().workload();
     if (!release.release().isKnown() && declaredRelease.isEmpty()) {
       unknowns.add(new Unresolved(
           container.node().at("image").place(),
@@ -171,18 +174,18 @@ public final class NodeReader {
               .formatted(release.release().version(), release.release().catalogue())));
     }
     OptionCatalogue catalogue = catalogues.of(release.release());
-    List<ConfigFile> unread = unreadFiles(started, read);
-    Optional<ConfigFile> readFile = started.propertiesFileInUse();
-    ConfigSources views = new ConfigSources(started, catalogue, namespace);
+    List<ConfigFile> unread = unreadFiles(resolvedPod, filesInUse);
+    Optional<ConfigFile> readFile = resolvedPod.propertiesFileInUse();
+    ConfigSources views = new ConfigSources(resolvedPod, catalogue, namespace);
     Options effective =
-        views.collectEffectiveConfig().build(catalogue, placeOfAbsent(started, readFile));
+        views.collectEffectiveConfig().build(catalogue, placeOfAbsent(resolvedPod, readFile));
     Optional<ConfigFile> unreadFile =
-        started.propertiesFileText().isPresent() || KafkaNode.isConfigured(effective)
+        resolvedPod.propertiesFileText().isPresent() || KafkaNode.isConfigured(effective)
             ? Optional.empty()
-            : intendedConfigFile(started, unread);
-    Options declared = withRandomId(views.collectDeclaredConfig(unreadFile), started, catalogue)
-        .build(catalogue, placeOfAbsent(started, readFile.isPresent() ? readFile : unreadFile));
-    unknowns.addAll(started.unresolved());
+            : intendedConfigFile(resolvedPod, unread);
+    Options declared = withRandomId(views.collectDeclaredConfig(unreadFile), resolvedPod, catalogue)
+        .build(catalogue, placeOfAbsent(resolvedPod, readFile.isPresent() ? readFile : unreadFile));
+    unknowns.addAll(resolvedPod.unresolved());
     unknowns.addAll(views.unresolved());
 
     Optional<NodeOption> idFact = KafkaNode.idOption(declared);
@@ -190,25 +193,25 @@ public final class NodeReader {
         ? parseNodeId(idFact.get().value().get())
         : Optional.empty();
     List<NodeListener> listeners =
-        ListenerReader.read(declared, advertisedByPodIp(started, declared, unreadFile));
-    Set<Role> roles = started.image().isKnown() || declared.complete()
-        ? RoleReader.read(declared, nodeId, started.podName(), listeners)
-        : RoleReader.readCustomImage(declared, started);
+        ListenerReader.read(declared, advertisedByPodIp(resolvedPod, declared, unreadFile));
+    Set<Role> roles = resolvedPod.image().isKnown() || declared.complete()
+        ? RoleReader.read(declared, nodeId, resolvedPod.podName(), listeners)
+        : RoleReader.readCustomImage(declared, resolvedPod);
     return new KafkaNode(
-        started,
+        resolvedPod,
         release.release(),
         release.isKnown(),
-        new FormatReader(started, set, catalogue, KafkaNode.isZooKeeper(declared)).read(),
+        new FormatReader(resolvedPod, set, catalogue, KafkaNode.isZooKeeper(declared)).read(),
         unread,
         declared,
         effective,
         nodeId,
         roles,
         listeners,
-        new LogDirectoryReader(workload, container, set, started.runs())
-            .read(declared, !started.image().isKnown()),
+        new LogDirectoryReader(workload, container, set, resolvedPod.runs())
+            .read(declared, !resolvedPod.image().isKnown()),
         ClusterReader.parseVoters(declared),
-        started.runs());
+        resolvedPod.runs());
   }
 
   /**
@@ -216,14 +219,14 @@ public final class NodeReader {
    * pod name.
    */
   private OptionsBuilder withRandomId(
-      OptionsBuilder options, ResolvedPod started, OptionCatalogue catalogue) {
-    if (!started.pod().workload().object().is("StatefulSet")
+      OptionsBuilder options, ResolvedPod resolvedPod, OptionCatalogue catalogue) {
+    if (!resolvedPod.pod().workload().object().is("StatefulSet")
         && options.get("node.id").filter(id -> id.value().isEmpty()).isPresent()) {
-      starts.read(new PodIdentity(started.pod().workload(), PodIdentity.EXAMPLE)).stream()
-          .filter(example -> example.container().equals(started.container()))
+      starts.read(new PodIdentity(resolvedPod.pod().workload(), PodIdentity.EXAMPLE)).stream()
+          .filter(example -> example.container().equals(resolvedPod.container()))
           .flatMap(example -> new ConfigSources(example, catalogue, namespace)
               .collectEffectiveConfig().get("node.id").stream())
-          .filter(id -> id.value().orElse("").contains(PodIdentity.RANDOM_END))
+          .filter(id -> id.value().orElse("").contains(PodIdentity.SAMPLE_RANDOM_SUFFIX))
           .forEach(options::put);
     }
     return options;
@@ -235,35 +238,35 @@ public final class NodeReader {
    * a sample address.
    */
   private Set<String> advertisedByPodIp(
-      ResolvedPod started, Options declared, Optional<ConfigFile> unreadFile) {
-    boolean readsPodIp = started.pod().workload().allContainers().stream()
+      ResolvedPod resolvedPod, Options declared, Optional<ConfigFile> unreadFile) {
+    boolean readsPodIp = resolvedPod.pod().workload().allContainers().stream()
         .flatMap(container -> container.env().stream())
         .anyMatch(entry ->
             entry.node().textAt("valueFrom", "fieldRef", "fieldPath").startsWith("status.podIP"));
-    if (!readsPodIp || declared.value(ADVERTISED).isPresent()) {
+    if (!readsPodIp || declared.value(ADVERTISED_LISTENERS).isPresent()) {
       return Set.of();
     }
-    return startsWithPodIp.read(started.pod()).stream()
-        .filter(sample -> sample.container().equals(started.container()))
+    return startsWithPodIp.read(resolvedPod.pod()).stream()
+        .filter(sample -> sample.container().equals(resolvedPod.container()))
         .map(sample -> new ConfigSources(sample, declared.catalogue(), namespace)
             .collectDeclaredConfig(unreadFile))
-        .flatMap(options -> options.get(ADVERTISED).stream())
+        .flatMap(options -> options.get(ADVERTISED_LISTENERS).stream())
         .flatMap(option -> option.addresses().stream())
         .filter(address -> address.host().equals(SAMPLE_POD_IP))
         .map(ListenerAddress::name)
         .collect(Collectors.toSet());
   }
 
-  private static Place placeOfAbsent(ResolvedPod started, Optional<ConfigFile> file) {
+  private static Place placeOfAbsent(ResolvedPod resolvedPod, Optional<ConfigFile> file) {
     Optional<ConfigFile.Properties> properties =
         file.isPresent() ? file.get().properties() : Optional.empty();
-    if (properties.isEmpty() && started.propertiesFileText().isPresent()) {
+    if (properties.isEmpty() && resolvedPod.propertiesFileText().isPresent()) {
       properties =
-          Optional.of(ConfigFile.Properties.of(started.propertiesFileText().get()));
+          Optional.of(ConfigFile.Properties.of(resolvedPod.propertiesFileText().get()));
     }
     return properties.isPresent() && !properties.get().entries().isEmpty()
         ? properties.get().entries().get(0).place()
-        : started.container().envPlace();
+        : resolvedPod.container().envPlace();
   }
 
   /** Parses a node ID, which must be a non-negative 32-bit integer. */
@@ -274,11 +277,11 @@ public final class NodeReader {
         : Optional.empty();
   }
 
-  private static List<ConfigFile> unreadFiles(ResolvedPod started, Set<String> read) {
+  private static List<ConfigFile> unreadFiles(ResolvedPod resolvedPod, Set<String> filesInUse) {
     List<ConfigFile> unread = new ArrayList<>();
-    if (started.start().by() != KafkaStart.By.UNKNOWN) {
-      for (ConfigFile file : started.files().kafkaFiles()) {
-        if (!read.contains(file.identity()) && !started.mayBeCopied(file)) {
+    if (resolvedPod.start().by() != KafkaStart.By.UNKNOWN) {
+      for (ConfigFile file : resolvedPod.files().kafkaFiles()) {
+        if (!filesInUse.contains(file.identity()) && !resolvedPod.mayBeCopied(file)) {
           unread.add(file);
         }
       }
@@ -290,18 +293,18 @@ public final class NodeReader {
    * Returns the mounted properties file that appears to be meant for this node but is never read.
    */
   private static Optional<ConfigFile> intendedConfigFile(
-      ResolvedPod started, List<ConfigFile> unread) {
-    return switch (started.start().by()) {
+      ResolvedPod resolvedPod, List<ConfigFile> unread) {
+    return switch (resolvedPod.start().by()) {
       case COMMAND -> Optional.empty();
-      case IMAGE -> findBestMatchingFile(started, unread);
-      case UNKNOWN -> findBestMatchingFile(started, started.files().kafkaFiles());
+      case IMAGE -> findBestMatchingFile(resolvedPod, unread);
+      case UNKNOWN -> findBestMatchingFile(resolvedPod, resolvedPod.files().kafkaFiles());
     };
   }
 
   private static Optional<ConfigFile> findBestMatchingFile(
-      ResolvedPod started, List<ConfigFile> files) {
+      ResolvedPod resolvedPod, List<ConfigFile> files) {
     for (ConfigFile file : files) {
-      if (file.key().contains(started.podName())) {
+      if (file.key().contains(resolvedPod.podName())) {
         return Optional.of(file);
       }
     }

@@ -47,17 +47,17 @@ public final class Options {
   /**
    * Creates a configuration.
    *
-   * @param facts the explicit settings and image defaults, in order
+   * @param properties the explicit settings and image defaults, in order
    * @param catalogue the config properties of the Kafka release
    * @param complete whether every config source could be read
    * @param placeOfAbsent the location for reporting a missing property
    */
   Options(
-      Map<String, NodeOption> facts,
+      Map<String, NodeOption> properties,
       OptionCatalogue catalogue,
       boolean complete,
       Place placeOfAbsent) {
-    this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
+    this.facts = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
     this.catalogue = catalogue;
     this.complete = complete;
     this.placeOfAbsent = placeOfAbsent;
@@ -96,7 +96,7 @@ public final class Options {
   /** Returns a property only if it is set explicitly. */
   public Optional<NodeOption> findExplicit(String name) {
     NodeOption fact = facts.get(name);
-    return fact != null && fact.isWritten() ? Optional.of(fact) : Optional.empty();
+    return fact != null && fact.isExplicit() ? Optional.of(fact) : Optional.empty();
   }
 
   /** Returns the first of the given properties that is set explicitly. */

@@ -35,13 +35,13 @@ final class OptionsBuilder {
   /**
    * Creates a builder.
    *
-   * @param isMeant true to build the declared configuration, in which placeholders are resolved
+   * @param isDeclared true to build the declared configuration, in which placeholders are resolved
    *     even if nothing expands them at run time
    * @param namespace the inferred namespace of the pod, if the manifest does not specify it
    */
-  OptionsBuilder(Environment environment, boolean isMeant, Optional<UnsetNamespace> namespace) {
+  OptionsBuilder(Environment environment, boolean isDeclared, Optional<UnsetNamespace> namespace) {
     this.environment = environment;
-    this.isMeant = isMeant;
+    this.isMeant = isDeclared;
     this.namespace = namespace;
   }
 
@@ -96,7 +96,7 @@ final class OptionsBuilder {
   }
 
   /** Adds the environment variables that the image converts to properties. */
-  void environment(Function<String, Optional<String>> option) {
+  void addEnvironmentVariables(Function<String, Optional<String>> option) {
     complete &= environment.complete();
     List<Variable> variables = new ArrayList<>(environment.all());
     // If a property is set both by a KAFKA_CFG_* variable and by a shorter alias, Bitnami's
@@ -154,8 +154,8 @@ final class OptionsBuilder {
     }
   }
 
-  void addImageDefaults(Map<String, String> stock, Place place) {
-    stock.forEach((name, value) ->
+  void addImageDefaults(Map<String, String> defaults, Place place) {
+    defaults.forEach((name, value) ->
         facts.putIfAbsent(name, NodeOption.ofDefault(name, value, place, OptionOrigin.IMAGE)));
   }
 
@@ -168,14 +168,15 @@ final class OptionsBuilder {
     return facts.isEmpty();
   }
 
-  void put(NodeOption fact) {
-    ShellText text = fact.text();
+  void put(NodeOption property) {
+    ShellText text = property.text();
     if (isMeant
-        && Placeholders.findUnbracedReferenceInAddress(fact.name(), text.raw()).isPresent()) {
+        && Placeholders.findUnbracedReferenceInAddress(property.name(), text.raw())
+            .isPresent()) {
       text = Placeholders.resolveAsIntended(Placeholders.addBraces(text), environment);
     }
     text = namespace.isPresent() ? namespace.get().fillInNamespace(text) : text;
-    facts.put(fact.name(), text == fact.text() ? fact : fact.with(text));
+    facts.put(property.name(), text == property.text() ? property : property.with(text));
   }
 
   Options build(OptionCatalogue catalogue, Place placeOfAbsent) {

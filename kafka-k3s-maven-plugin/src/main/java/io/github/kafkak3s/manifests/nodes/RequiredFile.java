@@ -12,14 +12,14 @@ import java.util.Optional;
  * script of apache/kafka and cp-kafka requires for SSL listeners.
  *
  * @param path the expected path of the file
- * @param by the variable that names the file
+ * @param variable the variable that names the file
  */
-public record RequiredFile(String path, Variable by) {
-  private static final String LOGIN = "-Djava.security.auth.login.config=";
+public record RequiredFile(String path, Variable variable) {
+  private static final String JAAS_CONFIG_FLAG = "-Djava.security.auth.login.config=";
   private static final String SECRETS = "/etc/kafka/secrets/";
-  private static final List<String> KEYS =
+  private static final List<String> KEYSTORE_VARIABLES =
       List.of("KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS");
-  private static final List<String> TRUST =
+  private static final List<String> TRUSTSTORE_VARIABLES =
       List.of("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS");
 
   /** Returns the files that a node requires, or an empty list if its image is unknown. */
@@ -42,9 +42,9 @@ public record RequiredFile(String path, Variable by) {
     boolean isKnown = node.image().mapsAllKafkaVariables();
     Optional<Variable> options = node.environment().get("KAFKA_OPTS");
     String text = options.flatMap(Variable::value).orElse("");
-    int at = text.lastIndexOf(LOGIN);
+    int at = text.lastIndexOf(JAAS_CONFIG_FLAG);
     if (isKnown && at >= 0 && node.listeners().stream().anyMatch(NodeListener::isSasl)) {
-      String path = text.substring(at + LOGIN.length()).split("\\s", 2)[0];
+      String path = text.substring(at + JAAS_CONFIG_FLAG.length()).split("\\s", 2)[0];
       if (path.startsWith("/") && path.indexOf('"') < 0 && path.indexOf('\'') < 0) {
         return Optional.of(new RequiredFile(path, options.get()));
       }
@@ -57,10 +57,10 @@ public record RequiredFile(String path, Variable by) {
     if (!isSsl || !environment.lacks("KAFKA_SSL_KEYSTORE_LOCATION")) {
       return;
     }
-    List<String> names = new ArrayList<>(KEYS);
+    List<String> names = new ArrayList<>(KEYSTORE_VARIABLES);
     String asked = environment.text("KAFKA_SSL_CLIENT_AUTH").orElse("");
     if (asked.equals("required") || asked.equals("requested")) {
-      names.addAll(TRUST);
+      names.addAll(TRUSTSTORE_VARIABLES);
     }
     for (String name : names) {
       Optional<Variable> variable = environment.get("KAFKA_SSL_" + name);

@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * The quorum voters configured on a node.
  *
- * @param option the config property that defines the voters, usually {@code
- *     controller.quorum.voters}
+ * @param option the config property that defines the voters, usually
+ *     {@code controller.quorum.voters}
  */
 public record Voters(NodeOption option, List<Voter> voters) {
   public Set<Integer> ids() {

@@ -19,7 +19,7 @@ import java.util.Optional;
 public record ConfigKey(
     K8sObject object, String key, Place keyPlace, YamlScalar scalar, Optional<String> text) {
   /** The number of base64 characters (48 bytes) to inspect for binary content. */
-  private static final int START = 64;
+  private static final int BINARY_CHECK_LENGTH = 64;
 
   /**
    * Returns the keys of a ConfigMap or Secret, in order. {@code stringData} overrides {@code data}.
@@ -40,13 +40,13 @@ public record ConfigKey(
   }
 
   private static void add(
-      K8sObject object, String field, boolean isBase64, Map<String, ConfigKey> held) {
+      K8sObject object, String field, boolean isBase64, Map<String, ConfigKey> keys) {
     for (YamlMap.Entry entry : object.node().entriesAt(field)) {
       if (entry.value() instanceof YamlScalar scalar) {
         Optional<String> text =
             isBase64 ? decodeBase64Text(scalar.textAt()) : Optional.of(scalar.textAt());
         String key = entry.name();
-        held.put(
+        keys.put(
             key,
             new ConfigKey(object, key, entry.keyPlace(), scalar, text.map(object::withVaultPaths)));
       }
@@ -58,8 +58,8 @@ public record ConfigKey(
     try {
       // Detect binary content by looking for a NUL byte, which executables and keystores have near
       // the start.
-      for (byte each :
-          Base64.getDecoder().decode(written.substring(0, Math.min(START, written.length())))) {
+      for (byte each : Base64.getDecoder()
+          .decode(written.substring(0, Math.min(BINARY_CHECK_LENGTH, written.length())))) {
         if (each == 0) {
           return Optional.empty();
         }

@@ -22,10 +22,10 @@ public final class K8sObject {
    * Fragments of annotation and label names that make a controller add keys to a Secret or
    * ConfigMap.
    */
-  private static final List<String> FILLED = List.of(
+  private static final List<String> KEY_INJECTION_MARKERS = List.of(
       "/service-account.name", "/reflects", "/replicate-from", "secret-generator", "/inject-");
 
-  private static final List<String> COPIED = List.of(
+  private static final List<String> REPLICATION_ANNOTATIONS = List.of(
       "reflector.v1.k8s.emberstack.com/reflection-auto-enabled",
       "replicator.v1.mittwald.de/replicate-to",
       "kubed.appscode.com/sync");
@@ -54,8 +54,8 @@ public final class K8sObject {
     this.namespace = node.textAt("metadata", "namespace");
   }
 
-  public K8sObject withYaml(YamlMap other) {
-    return new K8sObject(other, written);
+  public K8sObject withYaml(YamlMap newNode) {
+    return new K8sObject(newNode, written);
   }
 
   /** Returns the object as written in its source file, before any Kustomize transformation. */
@@ -127,8 +127,8 @@ public final class K8sObject {
   }
 
   /** Returns whether the object has the given kind, in any API group. */
-  public boolean is(String other) {
-    return kind.equals(other);
+  public boolean is(String expectedKind) {
+    return kind.equals(expectedKind);
   }
 
   /**
@@ -208,14 +208,14 @@ public final class K8sObject {
   /**
    * Returns whether an annotation or label makes a controller add keys to this Secret or ConfigMap.
    */
-  public boolean isFilledInCluster() {
+  public boolean isPopulatedByController() {
     return Stream.concat(annotations().keySet().stream(), labels().keySet().stream())
-        .anyMatch(name -> FILLED.stream().anyMatch(name::contains));
+        .anyMatch(name -> KEY_INJECTION_MARKERS.stream().anyMatch(name::contains));
   }
 
   /** Returns whether an annotation makes a controller replicate this object to other namespaces. */
-  public boolean isCopiedInCluster() {
-    return COPIED.stream().anyMatch(this::isAnnotated);
+  public boolean isReplicatedByController() {
+    return REPLICATION_ANNOTATIONS.stream().anyMatch(this::isAnnotated);
   }
 
   private boolean isAnnotated(String prefix) {

@@ -19,14 +19,14 @@ public final class NodeRequirements {
   public static final String HOSTNAME = "kubernetes.io/hostname";
   public static final String ZONE = "topology.kubernetes.io/zone";
   public static final String ARCHITECTURE = "kubernetes.io/arch";
-  public static final String SYSTEM = "kubernetes.io/os";
+  public static final String OPERATING_SYSTEM = "kubernetes.io/os";
 
   /** Maps deprecated labels and equivalent fields to the standard label. */
   private static final Map<String, String> LABEL_ALIASES = Map.of(
       "beta.kubernetes.io/arch",
       ARCHITECTURE,
       "beta.kubernetes.io/os",
-      SYSTEM,
+      OPERATING_SYSTEM,
       "failure-domain.beta.kubernetes.io/zone",
       ZONE,
       "k3s.io/hostname",
@@ -39,8 +39,8 @@ public final class NodeRequirements {
   private final List<Requirement> selected;
   private final List<List<Requirement>> terms;
 
-  private NodeRequirements(List<Requirement> selected, List<YamlNode> terms) {
-    this.selected = selected;
+  private NodeRequirements(List<Requirement> selectorRequirements, List<YamlNode> terms) {
+    this.selected = selectorRequirements;
     this.terms = new ArrayList<>();
     for (YamlNode term : terms) {
       List<Requirement> all = new ArrayList<>();
@@ -146,9 +146,9 @@ public final class NodeRequirements {
     return Optional.of(ofTerms);
   }
 
-  private static Optional<Set<String>> values(List<Requirement> all, String label) {
+  private static Optional<Set<String>> values(List<Requirement> requirements, String label) {
     Optional<Set<String>> values = Optional.empty();
-    for (Requirement each : all) {
+    for (Requirement each : requirements) {
       if (each.isList() && each.label().equals(label)) {
         Set<String> listed = new LinkedHashSet<>(each.values());
         values.ifPresent(listed::retainAll);
@@ -174,8 +174,8 @@ public final class NodeRequirements {
   }
 
   private static Optional<Requirement> firstUnmet(
-      List<Requirement> all, Function<String, Optional<String>> labels) {
-    for (Requirement each : all) {
+      List<Requirement> requirements, Function<String, Optional<String>> labels) {
+    for (Requirement each : requirements) {
       if (labels.apply(each.label()).filter(each::isViolatedBy).isPresent()) {
         return Optional.of(each);
       }

@@ -16,7 +16,7 @@ public record PodIdentity(Workload workload, int index) {
    * The sample value for the random suffix of a generated pod name. It contains letters, because
    * only about one real suffix in a thousand consists of digits alone.
    */
-  public static final String RANDOM_END = "x7k2q";
+  public static final String SAMPLE_RANDOM_SUFFIX = "x7k2q";
 
   static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
   static final String NAME_LABEL = "statefulset.kubernetes.io/pod-name";
@@ -48,7 +48,7 @@ public record PodIdentity(Workload workload, int index) {
 
   /** Returns the pod name, or empty if Kubernetes generates it. */
   Optional<String> name() {
-    String end = (workload.object().is("Deployment") ? "-5d8c7b9f64-" : "-") + RANDOM_END;
+    String end = (workload.object().is("Deployment") ? "-5d8c7b9f64-" : "-") + SAMPLE_RANDOM_SUFFIX;
     return workload.object().is("StatefulSet") || workload.object().is("Pod")
         ? Optional.of(workload.podName(index))
         : index == EXAMPLE ? Optional.of(workload.object().name() + end) : Optional.empty();

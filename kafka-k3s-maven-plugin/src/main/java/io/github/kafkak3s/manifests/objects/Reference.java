@@ -11,7 +11,8 @@ import java.util.Optional;
  * A reference by name from a workload to another object.
  *
  * @param use the purpose of the reference
- * @param by a description of the referring element for messages, such as {@code the volume config}
+ * @param referrer a description of the referring element for messages, such as {@code the volume
+ *     config}
  * @param kind the kind of the referenced object
  * @param name the name of the referenced object
  * @param key the ConfigMap or Secret key, if the reference is to a single key
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 public record Reference(
     Use use,
-    String by,
+    String referrer,
     String kind,
     String name,
     Optional<String> key,
@@ -103,15 +104,15 @@ public record Reference(
     }
 
     private void addFileReferences(
-        String by, YamlNode volume, String kind, YamlNode source, String nameField) {
+        String referrer, YamlNode volume, String kind, YamlNode source, String nameField) {
       if (source == null) {
         return;
       }
       String name = source.textAt(nameField);
       boolean isOptional = source.textAt("optional").equals("true");
-      add(Use.FILES, by, kind, name, "", isOptional, volume);
+      add(Use.FILES, referrer, kind, name, "", isOptional, volume);
       for (YamlNode item : source.itemsAt("items")) {
-        add(Use.FILES, by, kind, name, item.textAt("key"), isOptional, item);
+        add(Use.FILES, referrer, kind, name, item.textAt("key"), isOptional, item);
       }
     }
 
@@ -129,23 +130,31 @@ public record Reference(
       }
     }
 
-    private void addVariableReference(String by, String kind, YamlNode reference, YamlNode entry) {
+    private void addVariableReference(
+        String referrer, String kind, YamlNode reference, YamlNode entry) {
       if (reference != null) {
         boolean isOptional = reference.textAt("optional").equals("true");
         String key = reference.textAt("key");
-        add(Use.VARIABLES, by, kind, reference.textAt("name"), key, isOptional, entry);
+        add(Use.VARIABLES, referrer, kind, reference.textAt("name"), key, isOptional, entry);
       }
     }
 
-    void addFieldReference(Use use, String by, String kind, YamlNode parent, String field) {
+    void addFieldReference(Use use, String referrer, String kind, YamlNode parent, String field) {
       if (parent instanceof YamlMap map && map.byName().containsKey(field)) {
-        add(use, by, kind, map.textAt(field), "", false, map.byName().get(field).key());
+        add(
+            use,
+            referrer,
+            kind,
+            map.textAt(field),
+            "",
+            false,
+            map.byName().get(field).key());
       }
     }
 
     private void add(
         Use use,
-        String by,
+        String referrer,
         String kind,
         String name,
         String key,
@@ -153,7 +162,7 @@ public record Reference(
         YamlNode node) {
       if (!name.isEmpty()) {
         Optional<String> onlyKey = key.isEmpty() ? Optional.empty() : Optional.of(key);
-        found.add(new Reference(use, by, kind, name, onlyKey, isOptional, node.place()));
+        found.add(new Reference(use, referrer, kind, name, onlyKey, isOptional, node.place()));
       }
     }
   }

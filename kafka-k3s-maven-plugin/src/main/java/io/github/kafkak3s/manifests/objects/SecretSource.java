@@ -61,7 +61,7 @@ public record SecretSource(K8sObject object, String name, Optional<Set<String>> 
 
   private static List<SecretSource> singleSecret(K8sObject object, String name, Set<String> keys) {
     return List.of(new SecretSource(
-        object, name, object.isFilledInCluster() ? Optional.empty() : Optional.of(keys)));
+        object, name, object.isPopulatedByController() ? Optional.empty() : Optional.of(keys)));
   }
 
   private static List<SecretSource> secretsFromList(

@@ -14,7 +14,7 @@ import java.util.Set;
  * documentation.
  */
 public final class Selector {
-  private static final Set<String> OF_ONE_POD =
+  private static final Set<String> PER_POD_LABELS =
       Set.of(PodIdentity.NAME_LABEL, PodIdentity.INDEX_LABEL);
 
   private final Map<String, String> labels;
@@ -24,9 +24,9 @@ public final class Selector {
   private Selector(Map<String, String> labels, List<YamlNode> expressions) {
     this.labels = labels;
     this.expressions = expressions;
-    boolean isOfOnePod = !Collections.disjoint(labels.keySet(), OF_ONE_POD);
+    boolean isOfOnePod = !Collections.disjoint(labels.keySet(), PER_POD_LABELS);
     for (YamlNode expression : expressions) {
-      isOfOnePod |= OF_ONE_POD.contains(expression.textAt("key"));
+      isOfOnePod |= PER_POD_LABELS.contains(expression.textAt("key"));
     }
     this.selectsSinglePods = isOfOnePod;
   }
@@ -60,17 +60,17 @@ public final class Selector {
   }
 
   /** Returns whether the given labels satisfy this selector. */
-  public boolean matches(Map<String, String> given) {
+  public boolean matches(Map<String, String> podLabels) {
     for (YamlNode expression : expressions) {
-      if (!matchesExpression(expression, given)) {
+      if (!matchesExpression(expression, podLabels)) {
         return false;
       }
     }
-    return given.entrySet().containsAll(labels.entrySet());
+    return podLabels.entrySet().containsAll(labels.entrySet());
   }
 
-  private static boolean matchesExpression(YamlNode expression, Map<String, String> given) {
-    String value = given.get(expression.textAt("key"));
+  private static boolean matchesExpression(YamlNode expression, Map<String, String> podLabels) {
+    String value = podLabels.get(expression.textAt("key"));
     boolean isListed = value != null
         && expression.itemsAt("values").stream()
             .anyMatch(item -> item instanceof YamlScalar scalar && scalar.text().equals(value));

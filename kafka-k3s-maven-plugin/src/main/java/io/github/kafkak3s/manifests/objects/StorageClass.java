@@ -15,7 +15,8 @@ public record StorageClass(String name, Optional<K8sObject> object) {
   /** The default storage class of K3s. */
   public static final String K3S_DEFAULT = "local-path";
 
-  private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
+  private static final String DEFAULT_CLASS_ANNOTATION =
+      "storageclass.kubernetes.io/is-default-class";
 
   /** The provisioners whose volumes are bound to one host, according to their documentation. */
   private static final Set<String> NODE_LOCAL = Set.of(
@@ -28,7 +29,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    * The provisioners that create a world-writable directory per volume, according to their source
    * code.
    */
-  private static final Set<String> DIRECTORIES = Set.of(
+  private static final Set<String> DIRECTORY_PROVISIONERS = Set.of(
       "rancher.io/local-path",
       "cluster.local/local-path-provisioner",
       "microk8s.io/hostpath",
@@ -37,31 +38,31 @@ public record StorageClass(String name, Optional<K8sObject> object) {
   /**
    * Matches the driver and class names of network file systems, as given in their documentation.
    */
-  private static final Pattern FILE_SERVER = Pattern.compile(
+  private static final Pattern NETWORK_FILE_SYSTEM_NAME = Pattern.compile(
       "nfs|cephfs|ceph-filesystem|gluster|azurefile|filestore|juicefs|\\b(?:smb|cifs|efs|nas|files?|rwx)\\b");
 
   /**
    * Matches the names of storage classes installed by clouds, distributions and storage add-ons.
    */
-  private static final Pattern INSTALLED = Pattern.compile(
+  private static final Pattern PREINSTALLED_CLASS_NAME = Pattern.compile(
       "host-?path|longhorn|openebs|ceph|cinder|vsphere|topolvm|linstor|portworx|\\b(?:standard|default|premium|managed|auto|gp[23]|io[12]|ebs|pd|csi|block|bv|disk|volumes|thin|px|scw|ibmc|alicloud|ocs|lvms|civo|yc)\\b");
 
   /**
    * Returns the storage class that a PVC names. Without a name, returns the bundle's default class,
    * or else the K3s default.
    */
-  public static StorageClass of(List<K8sObject> objects, Optional<String> written) {
+  public static StorageClass of(List<K8sObject> objects, Optional<String> className) {
     for (K8sObject object : objects) {
       boolean isMeant = object.is("StorageClass")
-          && (written.isPresent()
-              ? object.name().equals(written.get())
-              : "true".equals(object.annotations().get(DEFAULT)));
+          && (className.isPresent()
+              ? object.name().equals(className.get())
+              : "true".equals(object.annotations().get(DEFAULT_CLASS_ANNOTATION)));
       if (isMeant) {
         return new StorageClass(object.name(), Optional.of(object));
       }
     }
-    return written.isPresent()
-        ? new StorageClass(written.get(), Optional.empty())
+    return className.isPresent()
+        ? new StorageClass(className.get(), Optional.empty())
         : of(objects, Optional.of(K3S_DEFAULT));
   }
 
@@ -77,7 +78,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    * Returns whether the name resembles a storage class that is typically preinstalled in a cluster.
    */
   public boolean isLikelyPreinstalled() {
-    return INSTALLED.matcher(name).find() || isNetworkFileSystem(name);
+    return PREINSTALLED_CLASS_NAME.matcher(name).find() || isNetworkFileSystem(name);
   }
 
   /**
@@ -92,7 +93,7 @@ public record StorageClass(String name, Optional<K8sObject> object) {
 
   /** Returns whether a CSI driver, provisioner or volume source is a network file system. */
   public static boolean isNetworkFileSystem(String driver) {
-    return FILE_SERVER.matcher(driver.toLowerCase(Locale.ROOT)).find();
+    return NETWORK_FILE_SYSTEM_NAME.matcher(driver.toLowerCase(Locale.ROOT)).find();
   }
 
   /** Returns whether the volumes are known to be local to one Kubernetes node. */
@@ -105,7 +106,8 @@ public record StorageClass(String name, Optional<K8sObject> object) {
    * {@code lost+found} and needs no {@code fsGroup}.
    */
   public boolean isWorldWritableDirectory() {
-    return DIRECTORIES.contains(provisioner()) || object.isEmpty() && name.endsWith("hostpath");
+    return DIRECTORY_PROVISIONERS.contains(provisioner())
+        || object.isEmpty() && name.endsWith("hostpath");
   }
 
   /**

@@ -6,7 +6,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
  * A construct that could not be analyzed. Any value that depends on it is unknown. It is reported
  * as KK1015.
  *
- * @param what a description for messages, such as {@code the variables of the Secret kafka-env,
- *     which is not in the bundle}
+ * @param description a description for messages, such as {@code the variables of the Secret
+ *     kafka-env, which is not in the bundle}
  */
-public record Unresolved(Place place, String what) {}
+public record Unresolved(Place place, String description) {}

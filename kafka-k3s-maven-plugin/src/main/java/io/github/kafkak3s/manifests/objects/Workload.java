@@ -27,7 +27,7 @@ public record Workload(
     List<Container> initContainers,
     List<Container> containers) {
   /** The annotation that stores the original replica count of a workload that is scaled to 0. */
-  public static final String STOPPED = "kafka-k3s/stopped-replicas";
+  public static final String STOPPED_REPLICAS_ANNOTATION = "kafka-k3s/stopped-replicas";
 
   /**
    * The maximum number of pods to analyze. It exceeds any real Kafka cluster and guards against
@@ -35,7 +35,7 @@ public record Workload(
    */
   public static final int MAX_PODS = 1_000;
 
-  private static final Set<String> MADE_OF_OBJECTS =
+  private static final Set<String> READ_ONLY_VOLUME_TYPES =
       Set.of("configMap", "secret", "projected", "downwardAPI");
 
   static Optional<Workload> of(K8sObject object) {
@@ -50,8 +50,9 @@ public record Workload(
     if (!(written instanceof YamlMap template)) {
       return Optional.empty();
     }
-    String replicas =
-        isStopped(object) ? object.annotations().get(STOPPED) : node.textAt("spec", "replicas");
+    String replicas = isStopped(object)
+        ? object.annotations().get(STOPPED_REPLICAS_ANNOTATION)
+        : node.textAt("spec", "replicas");
     return Optional.of(new Workload(
         object,
         template,
@@ -64,7 +65,7 @@ public record Workload(
 
   /** Returns whether a workload has no pods because its cluster is stopped in kafka.yaml. */
   public static boolean isStopped(K8sObject object) {
-    return object.annotations().containsKey(STOPPED)
+    return object.annotations().containsKey(STOPPED_REPLICAS_ANNOTATION)
         && object.node().textAt("spec", "replicas").equals("0");
   }
 
@@ -79,9 +80,9 @@ public record Workload(
     return template.mapsAt("spec", field).stream().map(Container::of).toList();
   }
 
-  private static int parseNumberOrDefault(String text, int otherwise) {
+  private static int parseNumberOrDefault(String text, int defaultValue) {
     int number = Digits.parseOrMinusOne(text, 6);
-    return number < 0 ? otherwise : number;
+    return number < 0 ? defaultValue : number;
   }
 
   /** Two workloads are equal if they wrap the same parsed object. */
@@ -236,7 +237,7 @@ public record Workload(
    * projected or downward API volume. See "Volumes" in the Kubernetes documentation.
    */
   public boolean isReadOnly(Container.Mount mount) {
-    return mount.readOnly() || MADE_OF_OBJECTS.contains(volumeSource(mount.volume()));
+    return mount.readOnly() || READ_ONLY_VOLUME_TYPES.contains(volumeSource(mount.volume()));
   }
 
   public List<YamlNode> claimTemplates() {

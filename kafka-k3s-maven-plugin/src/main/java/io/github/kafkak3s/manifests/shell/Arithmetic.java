@@ -12,7 +12,7 @@ final class Arithmetic {
 
   private static final Pattern PARENTHESES = Pattern.compile("\\(([^()]*+)\\)");
   private static final int MAX_DEPTH = 9;
-  private static final Pattern ASSIGNED = Pattern.compile(
+  private static final Pattern ASSIGNMENT = Pattern.compile(
       "(?:\\+\\+|--)\\s*+(\\w++)|(\\w++)\\s*+(?:\\+\\+|--|(?:[-+*/%&|^]|<<|>>)?=(?!=))");
 
   private Arithmetic() {}
@@ -20,7 +20,7 @@ final class Arithmetic {
   /** Returns the names of the variables that an expression assigns, separated by spaces. */
   static String assignedVariableNames(String text) {
     StringJoiner names = new StringJoiner(" ");
-    for (Matcher each = ASSIGNED.matcher(text); each.find(); ) {
+    for (Matcher each = ASSIGNMENT.matcher(text); each.find(); ) {
       names.add(each.group(1) == null ? each.group(2) : each.group(1));
     }
     return names.toString();

@@ -10,7 +10,7 @@ import java.util.List;
 record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, Launcher launcher) {
 
   /** Runs a builtin. Returns false if the name is not a builtin. */
-  boolean run(String name, List<ShellField> arguments, List<Assignment> declared) {
+  boolean run(String name, List<ShellField> arguments, List<Assignment> declarations) {
     List<String> words = SimpleCommands.rawTextsOf(arguments);
     switch (name) {
       // The break and continue commands can be ignored, because the simulation already assumes that
@@ -22,7 +22,8 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       case "echo" -> new Printing(run).echo(arguments);
       case "printf" -> new Printing(run).printf(arguments);
       case "test", "[" -> runTestBuiltin(name, words);
-      case "export", "readonly", "local", "declare", "typeset" -> declare(name, words, declared);
+      case "export", "readonly", "local", "declare", "typeset" ->
+        declare(name, words, declarations);
       case "unset" -> unset(words);
       case "set" -> set(words, SimpleCommands.hasUnknownWordCount(arguments));
       case "shift" -> shift(words);
@@ -33,13 +34,13 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       case "exec" -> launcher.exec(arguments);
       case "command" -> runCommandBuiltin(arguments);
       case "read", "getopts", "mapfile", "readarray" -> {
-        run.unresolved("the variables that " + name + " sets");
+        run.recordUnresolved("the variables that " + name + " sets");
         run.markVariablesUnknown(String.join(" ", words));
-        run.state.in = Content.LOST;
+        run.state.in = Content.UNKNOWN_INPUT;
         run.state.status = ShellState.UNKNOWN;
       }
       case "let" -> {
-        run.unresolved("an arithmetic command");
+        run.recordUnresolved("an arithmetic command");
         run.markVariablesUnknown(Arithmetic.assignedVariableNames(String.join(" ", words)));
         run.state.status = ShellState.UNKNOWN;
       }
@@ -67,7 +68,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
   private void runTestBuiltin(String name, List<String> words) {
     int end = words.size() - (name.equals("[") ? 1 : 0);
     if (end < 0 || end < words.size() && !words.get(end).equals("]")) {
-      run.unresolved("[ without ]");
+      run.recordUnresolved("[ without ]");
       run.state.status = ShellState.UNKNOWN;
       return;
     }
@@ -96,7 +97,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       int equals = word.indexOf('=');
       String name = equals < 0 ? word : word.substring(0, equals);
       if (!Shell.isName(name)) {
-        run.unresolved(command + " of an unknown name");
+        run.recordUnresolved(command + " of an unknown name");
         run.state.markAllUnknown();
         continue;
       }
@@ -112,7 +113,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     }
     for (String name : names) {
       if (!flags.matches("[-rxga]*")) {
-        run.unresolved(command + " " + flags);
+        run.recordUnresolved(command + " " + flags);
         run.markVariableUnknown(name);
       }
       if (exports) {
@@ -140,7 +141,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       } else if (Shell.isName(word)) {
         run.state.variables.put(word, ShellVariable.UNSET);
       } else if (!word.startsWith("-")) {
-        run.unresolved("unset of an unknown name");
+        run.recordUnresolved("unset of an unknown name");
         run.state.markAllUnknown();
       }
     }
@@ -168,14 +169,14 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
     }
   }
 
-  private void set(List<String> words, boolean unknown) {
+  private void set(List<String> words, boolean hasUnknownWords) {
     run.state.status = 0;
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       boolean on = word.startsWith("-");
       if (word.equals("--") || !on && !word.startsWith("+")) {
         run.state.words = List.copyOf(words.subList(word.equals("--") ? i + 1 : i, words.size()));
-        run.state.wordsUnknown = unknown;
+        run.state.wordsUnknown = hasUnknownWords;
         return;
       }
       for (char letter : word.substring(1).toCharArray()) {
@@ -216,7 +217,7 @@ record Builtins(RunState run, Interpreter interpreter, SimpleCommands commands, 
       // Confluent's bash-config file only sets shell options, so sourcing it leaves the known
       // variables unchanged.
       if (!path.equals("/etc/confluent/docker/bash-config")) {
-        run.unresolved(
+        run.recordUnresolved(
             "the unknown content of a file that is read as a script: " + ShellText.ofRaw(path));
         run.write(Content.unknown(run.position()));
         run.state.markAllUnknown();

@@ -11,10 +11,10 @@ import java.util.Set;
  * @param words the program name and arguments
  * @param directory the working directory
  * @param place the location of the invocation
- * @param unseen the absolute paths among the arguments that are not mounted and have not been
+ * @param unknownPaths the absolute paths among the arguments that are not mounted and have not been
  *     written when the program runs
- * @param certain whether the program always runs, unless the script fails earlier
- * @param manner how the program is started
+ * @param alwaysRuns whether the program always runs, unless the script fails earlier
+ * @param launchMode how the program is started
  * @param failure how the script reacts if the program fails
  * @param isLast whether this is the last command of the script
  */
@@ -22,14 +22,14 @@ public record Command(
     List<Word> words,
     ShellText directory,
     Place place,
-    Set<String> unseen,
-    boolean certain,
-    Manner manner,
+    Set<String> unknownPaths,
+    boolean alwaysRuns,
+    LaunchMode launchMode,
     Failure failure,
     boolean isLast) {
   public Command {
     words = List.copyOf(words);
-    unseen = Set.copyOf(unseen);
+    unknownPaths = Set.copyOf(unknownPaths);
   }
 
   /**
@@ -41,7 +41,7 @@ public record Command(
   public record Word(ShellText text, boolean isPattern) {}
 
   /** How a program is started. */
-  public enum Manner {
+  public enum LaunchMode {
     /** The script waits for the program to exit. */
     FOREGROUND,
     /** The program is started with {@code &}. */
@@ -79,7 +79,7 @@ public record Command(
         place,
         Set.of(),
         true,
-        Manner.EXEC,
+        LaunchMode.EXEC,
         Failure.STOPS,
         true);
   }

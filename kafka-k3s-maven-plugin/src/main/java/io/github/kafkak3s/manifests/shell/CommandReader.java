@@ -21,10 +21,10 @@ import java.util.regex.Pattern;
 
 /** Parses shell command lists, pipelines and compound commands. */
 final class CommandReader {
-  private static final List<String> CLOSING =
+  private static final List<String> CLOSING_KEYWORDS =
       List.of("then", "else", "elif", "fi", "do", "done", "esac", "}");
 
-  private static final Pattern JUMP = Pattern.compile("\\b(break|continue)\\b");
+  private static final Pattern BREAK_OR_CONTINUE = Pattern.compile("\\b(break|continue)\\b");
 
   private final Cursor in;
   private final WordReader words;
@@ -67,7 +67,7 @@ final class CommandReader {
       int start = in.at;
       Node node = parseAndOrList();
       boolean background = false;
-      in.skipBlanks();
+      in.skipWhitespace();
       if (in.lookingAt(";") && !in.lookingAt(";;") && !in.lookingAt(";&")) {
         in.tryConsume(";");
       } else if (in.lookingAt("&") && !in.lookingAt("&&")) {
@@ -90,12 +90,12 @@ final class CommandReader {
   }
 
   private boolean isAtEndOfBlock() {
-    in.skipBlanks();
+    in.skipWhitespace();
     char c = in.peek();
     if (c == Cursor.END || c == ')' || c == ';') {
       return true;
     }
-    for (String word : CLOSING) {
+    for (String word : CLOSING_KEYWORDS) {
       if (lookingAtWord(word)) {
         return true;
       }
@@ -112,7 +112,7 @@ final class CommandReader {
   }
 
   private void expectWord(String word) throws SyntaxException {
-    in.skipBlanks();
+    in.skipWhitespace();
     if (!tryConsumeWord(word)) {
       throw in.syntaxError("no " + word);
     }
@@ -125,14 +125,14 @@ final class CommandReader {
 
   /** Skips blank lines and comments. */
   private void skipLines() throws SyntaxException {
-    for (in.skipBlanks(); in.peek() == '\n'; in.skipBlanks()) {
+    for (in.skipWhitespace(); in.peek() == '\n'; in.skipWhitespace()) {
       consumeNewline();
     }
   }
 
   private Node parseAndOrList() throws SyntaxException {
     Node list = parsePipeline();
-    for (in.skipBlanks(); in.lookingAt("&&") || in.lookingAt("||"); in.skipBlanks()) {
+    for (in.skipWhitespace(); in.lookingAt("&&") || in.lookingAt("||"); in.skipWhitespace()) {
       boolean isAnd = in.tryConsume("&&") || !in.tryConsume("||");
       skipLines();
       Node next = parsePipeline();
@@ -143,15 +143,15 @@ final class CommandReader {
 
   private Node parsePipeline() throws SyntaxException {
     boolean negated = false;
-    in.skipBlanks();
+    in.skipWhitespace();
     while (tryConsumeWord("!")) {
       negated = !negated;
-      in.skipBlanks();
+      in.skipWhitespace();
     }
     List<Node> stages = new ArrayList<>();
     while (true) {
       Node stage = parseCommand();
-      in.skipBlanks();
+      in.skipWhitespace();
       stages.add(stage);
       if (in.lookingAt("||") || !in.tryConsume("|&") && !in.tryConsume("|")) {
         return stages.size() == 1 && !negated ? stage : new Pipeline(List.copyOf(stages), negated);
@@ -161,7 +161,7 @@ final class CommandReader {
   }
 
   private Node parseCommand() throws SyntaxException {
-    in.skipBlanks();
+    in.skipWhitespace();
     int line = in.line;
     in.enter();
     Node compound = parseCompoundCommand(line);
@@ -204,7 +204,7 @@ final class CommandReader {
       return parseForCommand(line);
     }
     if (tryConsumeWord("case")) {
-      in.skipBlanks();
+      in.skipWhitespace();
       Word subject = words.readWord();
       skipLines();
       expectWord("in");
@@ -227,16 +227,16 @@ final class CommandReader {
     int at = in.at;
     int line = in.line;
     boolean keyword = tryConsumeWord("function");
-    in.skipBlanks();
+    in.skipWhitespace();
     int start = in.at;
     while (Cursor.isNamePart(in.peekRaw()) || "-.:".indexOf(in.peekRaw()) >= 0 && in.at > start) {
       in.at++;
     }
     String name = in.text.substring(start, Math.min(in.at, in.text.length()));
-    in.skipBlanks();
+    in.skipWhitespace();
     boolean parentheses = !name.isEmpty() && in.tryConsume("(");
     if (parentheses) {
-      in.skipBlanks();
+      in.skipWhitespace();
       parentheses = in.tryConsume(")");
     }
     if (name.isEmpty() || !parentheses && !keyword) {
@@ -273,10 +273,10 @@ final class CommandReader {
   }
 
   private Node parseForCommand(int line) throws SyntaxException {
-    in.skipBlanks();
+    in.skipWhitespace();
     if (in.lookingAt("((")) {
       Word header = words.parseArithmetic();
-      in.skipBlanks();
+      in.skipWhitespace();
       in.tryConsume(";");
       return new Loop(toLetCommand(header, line), null, null, parseDoBlock(), line);
     }
@@ -287,17 +287,17 @@ final class CommandReader {
     skipLines();
     List<Word> items = new ArrayList<>();
     if (tryConsumeWord("in")) {
-      for (in.skipBlanks(); !Cursor.isMetacharacter(in.peek()); in.skipBlanks()) {
+      for (in.skipWhitespace(); !Cursor.isMetacharacter(in.peek()); in.skipWhitespace()) {
         items.add(words.readWord());
       }
     } else {
       items.add(new Word(List.of(ParameterExpansion.of("@", true)), line, 0));
     }
-    in.skipBlanks();
+    in.skipWhitespace();
     in.tryConsume(";");
     int start = in.at;
     Block body = parseDoBlock();
-    boolean mayEnd = JUMP.matcher(in.text).region(start, in.at).find();
+    boolean mayEnd = BREAK_OR_CONTINUE.matcher(in.text).region(start, in.at).find();
     return new Loop(new Block(List.of()), name, mayEnd ? null : items, body, line);
   }
 
@@ -334,16 +334,16 @@ final class CommandReader {
     Node test = null;
     boolean isAny = false;
     do {
-      in.skipBlanks();
+      in.skipWhitespace();
       Word pattern = words.readWord();
       isAny |= "*".equals(pattern.unquotedLiteralText());
       Node next = new Test(List.of(subject, Word.quoted("=", line), pattern), line);
       test = test == null ? next : new Choice(test, null, next, true);
-      in.skipBlanks();
+      in.skipWhitespace();
     } while (in.tryConsume("|"));
     in.expect(")");
     Block body = parseBlock();
-    in.skipBlanks();
+    in.skipWhitespace();
     if (!in.tryConsume(";;")) {
       skipLines();
       if (!lookingAtWord("esac")) {

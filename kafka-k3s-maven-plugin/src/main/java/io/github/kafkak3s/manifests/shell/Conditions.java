@@ -66,8 +66,8 @@ final class Conditions {
     return first % 2 == 0 ? value : value.not();
   }
 
-  private TriState recordUnsupportedTest(String what) {
-    run.unresolved("the test " + ShellText.ofRaw(what));
+  private TriState recordUnsupportedTest(String description) {
+    run.recordUnresolved("the test " + ShellText.ofRaw(description));
     return TriState.UNKNOWN;
   }
 

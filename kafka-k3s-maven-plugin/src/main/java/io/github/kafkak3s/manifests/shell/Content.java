@@ -19,7 +19,8 @@ final class Content {
   /**
    * Placeholder content for an input stream if neither its text nor its source location is known.
    */
-  static final Content LOST = of("\0\n", new ScriptLine(LocatedText.at(Place.ofFile(""), ""), 1));
+  static final Content UNKNOWN_INPUT =
+      of("\0\n", new ScriptLine(LocatedText.at(Place.ofFile(""), ""), 1));
 
   private final String raw;
   private final List<ScriptLine> positions;
@@ -82,7 +83,7 @@ final class Content {
   /** Returns the origin of a 1-based line. Out-of-range numbers are clamped. */
   private Place placeOfLine(int line) {
     return positions.isEmpty()
-        ? LOST.positions.get(0).place()
+        ? UNKNOWN_INPUT.positions.get(0).place()
         : positions.get(Math.max(0, Math.min(line, positions.size()) - 1)).place();
   }
 
@@ -209,7 +210,7 @@ final class Content {
     // If only one branch ends with a newline, the end of the merged content is unknown.
     return isEmptyOrEndsWithNewline(one) == isEmptyOrEndsWithNewline(other)
         ? merged
-        : merged.plus(of(ShellText.ANY, LOST.position(0)));
+        : merged.plus(of(ShellText.ANY, UNKNOWN_INPUT.position(0)));
   }
 
   private static boolean isEmptyOrEndsWithNewline(Content content) {

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.manifests.shell;
 
-import io.github.kafkak3s.manifests.shell.Syntax.Here;
+import io.github.kafkak3s.manifests.shell.Syntax.HereDocument;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -12,7 +12,7 @@ final class Cursor {
   private static final int MAX_DEPTH = 200;
 
   final String text;
-  final Deque<Here> pending = new ArrayDeque<>();
+  final Deque<HereDocument> pending = new ArrayDeque<>();
   int at;
   int line;
   private int depth;
@@ -108,7 +108,7 @@ final class Cursor {
   }
 
   /** Skips whitespace, line continuations and a trailing comment. */
-  void skipBlanks() {
+  void skipWhitespace() {
     while (peek() == ' ' || peek() == '\t' || peek() == '\r') {
       at++;
     }
@@ -119,8 +119,8 @@ final class Cursor {
     }
   }
 
-  SyntaxException syntaxError(String what) {
-    return new SyntaxException(what, line);
+  SyntaxException syntaxError(String description) {
+    return new SyntaxException(description, line);
   }
 
   static boolean isNameStart(char c) {

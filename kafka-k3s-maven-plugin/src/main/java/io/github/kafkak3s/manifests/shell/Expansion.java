@@ -30,7 +30,7 @@ final class Expansion {
       append(word, fields);
       fields.finish();
     }
-    run.budget.work(16L * fields.fields().size());
+    run.budget.chargeForCharacters(16L * fields.fields().size());
     return fields.fields();
   }
 
@@ -61,7 +61,7 @@ final class Expansion {
 
   private void append(Word word, FieldList fields) {
     run.line = word.line();
-    fields.begin(word.line(), word.breaks());
+    fields.begin(word.line(), word.newlineCount());
     append(word.parts(), fields);
   }
 
@@ -81,8 +81,8 @@ final class Expansion {
         fields.appendExpandedValue(
             value == null ? ShellText.ANY : Long.toString(value), arithmetic.quoted());
       } else if (part instanceof UnknownPart unknown) {
-        run.unresolved(unknown.what());
-        fields.appendExpandedValue(ShellText.ANY, unknown.isText());
+        run.recordUnresolved(unknown.description());
+        fields.appendExpandedValue(ShellText.ANY, unknown.isSingleWord());
       }
     }
   }
@@ -102,7 +102,7 @@ final class Expansion {
     try {
       return Arithmetic.evaluate(text, name -> run.variable(name).value());
     } catch (ArithmeticException e) {
-      run.unresolved("the arithmetic " + ShellText.ofRaw(text));
+      run.recordUnresolved("the arithmetic " + ShellText.ofRaw(text));
       run.markVariablesUnknown(Arithmetic.assignedVariableNames(text));
       return null;
     }

@@ -16,12 +16,12 @@ final class FieldList {
    * Creates an empty list.
    *
    * @param splits whether unquoted expansions are split into fields
-   * @param isAtBlanks whether {@code IFS} has its default value, so that fields are split at
+   * @param hasDefaultIfs whether {@code IFS} has its default value, so that fields are split at
    *     whitespace
    */
-  FieldList(boolean splits, boolean isAtBlanks) {
+  FieldList(boolean splits, boolean hasDefaultIfs) {
     this.splits = splits;
-    this.isAtBlanks = isAtBlanks;
+    this.isAtBlanks = hasDefaultIfs;
   }
 
   void begin(int newLine, int newBreaks) {

@@ -43,10 +43,10 @@ record FileCommands(RunState run) {
   private void copyContent(String from, String to) {
     if (RunState.isFile(to)) {
       Content content = run.fileOrUnknown(from);
-      run.budget.work(content.length());
+      run.budget.chargeForCharacters(content.length());
       run.state.files.put(to, content);
     } else {
-      run.unresolved("which file is written here");
+      run.recordUnresolved("which file is written here");
     }
   }
 
@@ -71,7 +71,7 @@ record FileCommands(RunState run) {
   private TreeSet<String> knownFilePaths() {
     TreeSet<String> known = new TreeSet<>(run.input.files().keySet());
     run.state.files.keySet().stream().filter(path -> !path.startsWith("|")).forEach(known::add);
-    run.budget.work(16L * known.size());
+    run.budget.chargeForCharacters(16L * known.size());
     return known;
   }
 

@@ -6,7 +6,7 @@ import java.util.Set;
 /** Simulates text filters such as {@code cat}, {@code sed} and {@code grep}. */
 record Filters(RunState run) {
   /** Programs that have no side effects and whose output is unknown. */
-  private static final Set<String> PRINTING = Set.of("""
+  private static final Set<String> OUTPUT_ONLY_PROGRAMS = Set.of("""
       basename dirname date uuidgen nproc id whoami uname arch pwd stat ls find pgrep ps env printenv which realpath readlink getent nslookup host dig od xxd \
       sha256sum md5sum base64 jq yq df du \
       """.split(" "));
@@ -34,7 +34,7 @@ record Filters(RunState run) {
         arguments.contains("-f") || arguments.contains("-F") ? null : unsupportedResult(name);
       case "tee" -> simulateTee(arguments);
       case "mktemp" -> simulateMktemp(arguments);
-      default -> PRINTING.contains(name) ? unknownOutput(name, arguments) : null;
+      default -> OUTPUT_ONLY_PROGRAMS.contains(name) ? unknownOutput(name, arguments) : null;
     };
     if (result == null) {
       return false;
@@ -45,8 +45,8 @@ record Filters(RunState run) {
   }
 
   /** Records an unsupported invocation and returns unknown output. */
-  Result unsupportedResult(String what) {
-    run.unresolved("the output of " + what);
+  Result unsupportedResult(String description) {
+    run.recordUnresolved("the output of " + description);
     return new Result(Content.unknown(run.position()), ShellState.UNKNOWN);
   }
 
@@ -74,7 +74,7 @@ record Filters(RunState run) {
   private Content consumeStandardInput() {
     Content input = run.state.in;
     run.state.in = Content.EMPTY;
-    run.budget.work(input.length());
+    run.budget.chargeForCharacters(input.length());
     return input;
   }
 
@@ -88,7 +88,7 @@ record Filters(RunState run) {
       Content next = file.equals("-") || file.equals("/dev/stdin")
           ? consumeStandardInput()
           : run.fileOrUnknown(run.resolvePath(file));
-      run.budget.work(all.length() + next.length());
+      run.budget.chargeForCharacters(all.length() + next.length());
       all = all.plus(next);
     }
     return all;
@@ -135,11 +135,11 @@ record Filters(RunState run) {
         continue;
       }
       if (!RunState.isFile(path)) {
-        run.unresolved("which file is written here");
+        run.recordUnresolved("which file is written here");
         continue;
       }
       Content before = appends ? run.fileOrUnknown(path) : Content.EMPTY;
-      run.budget.work(before.length() + input.length());
+      run.budget.chargeForCharacters(before.length() + input.length());
       run.state.files.put(path, before.plus(input));
     }
     return Result.of(input);

@@ -67,13 +67,13 @@ final class Interpreter {
       run.skipCode("a script that is too long or unknown");
       return;
     }
-    run.budget.work(10L * raw.length());
+    run.budget.chargeForCharacters(10L * raw.length());
     Script script = run.parses.computeIfAbsent(raw, CommandReader::parseScript);
     executeBlock(script.body());
     if (script.problem() != null && run.state != null) {
       run.source = text;
       run.line = script.problemLine();
-      run.unresolved("a script with a syntax error: " + script.problem());
+      run.recordUnresolved("a script with a syntax error: " + script.problem());
       run.unreadable = true;
       run.state.markAllUnknown();
       exit(ShellState.UNKNOWN, script.problem());
@@ -173,20 +173,20 @@ final class Interpreter {
   /**
    * Exits the shell or subshell on the current branch.
    *
-   * @param what the reason to report if the exit status indicates a failure
+   * @param reason the reason to report if the exit status indicates a failure
    */
-  void exit(int status, String what) {
+  void exit(int status, String reason) {
     run.state.status = status;
     if (run.state.hasFailed() && run.subshellDepth == 0) {
-      run.recordFailure(what);
+      run.recordFailure(reason);
     }
     endBranch(exits.ended);
   }
 
   /** Ends the current branch and adds its final state to the given list. */
-  void endBranch(List<ShellState> left) {
-    run.jumps += left == exits.ended && run.state.hasFailed() ? 0 : 1;
-    left.add(run.state);
+  void endBranch(List<ShellState> finishedBranches) {
+    run.jumps += finishedBranches == exits.ended && run.state.hasFailed() ? 0 : 1;
+    finishedBranches.add(run.state);
     run.state = null;
   }
 
@@ -208,11 +208,11 @@ final class Interpreter {
   }
 
   /** Runs a command whose exit status is tested. */
-  private void executeCondition(Node node, boolean isAsked) {
+  private void executeCondition(Node node, boolean isExplicitCondition) {
     run.handledFailures++;
-    run.conditionDepth += isAsked ? 1 : 0;
+    run.conditionDepth += isExplicitCondition ? 1 : 0;
     executeNode(node);
-    run.conditionDepth -= isAsked ? 1 : 0;
+    run.conditionDepth -= isExplicitCondition ? 1 : 0;
     run.handledFailures--;
   }
 
@@ -243,7 +243,7 @@ final class Interpreter {
       int jumps = run.jumps;
       state.certain = false;
       ShellState other = state.copy();
-      run.budget.work(16L * (state.variables.size() + state.files.size()));
+      run.budget.chargeForCharacters(16L * (state.variables.size() + state.files.size()));
       state.status = 0;
       whenTrue.run();
       ShellState first = run.state;
@@ -385,7 +385,7 @@ final class Interpreter {
 
   private Exits executeInNewShell(Runnable body) {
     run.budget.enter();
-    run.budget.work(16L * (run.state.variables.size() + run.state.files.size()));
+    run.budget.chargeForCharacters(16L * (run.state.variables.size() + run.state.files.size()));
     run.state = run.state.copy();
     LocatedText source = run.source;
     Exits outer = exits;
@@ -410,9 +410,10 @@ final class Interpreter {
     boolean endsUnknown = false;
     // An unknown part at the end of the output may be empty, so the shell may also strip the
     // newlines before that part.
-    while (end > 0 && (raw.charAt(end - 1) == '\n' || raw.charAt(end - 1) == ShellText.GAP)) {
+    while (end > 0
+        && (raw.charAt(end - 1) == '\n' || raw.charAt(end - 1) == ShellText.UNKNOWN_MARKER)) {
       end--;
-      endsUnknown |= raw.charAt(end) == ShellText.GAP;
+      endsUnknown |= raw.charAt(end) == ShellText.UNKNOWN_MARKER;
     }
     return run.budget.chargeForText(raw.substring(0, end) + (endsUnknown ? ShellText.ANY : ""));
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A parsed command line. It identifies the program or shell that runs after wrappers such as {@code
- * tini --}, {@code env A=b} and {@code gosu kafka}.
+ * A parsed command line. It identifies the program or shell that runs after wrappers such as
+ * {@code tini --}, {@code env A=b} and {@code gosu kafka}.
  *
  * @param program the index of the first word that is not part of a wrapper
  * @param assignments the indexes of the variable assignments passed to {@code env}

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.shell;
 
 import io.github.kafkak3s.manifests.shell.Command.Failure;
-import io.github.kafkak3s.manifests.shell.Command.Manner;
+import io.github.kafkak3s.manifests.shell.Command.LaunchMode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import java.util.Set;
  * are simulated. For any other program, only the invocation is recorded.
  */
 final class Launcher {
-  private static final Set<String> COPYING = Set.of("cp", "mv", "ln", "install");
+  private static final Set<String> COPY_PROGRAMS = Set.of("cp", "mv", "ln", "install");
 
   private final RunState run;
   private final Interpreter interpreter;
@@ -30,7 +30,7 @@ final class Launcher {
 
   /** Starts a program from its command line. */
   void run(List<ShellField> words) {
-    call(words, run.isBackground ? Manner.BACKGROUND : Manner.FOREGROUND);
+    call(words, run.isBackground ? LaunchMode.BACKGROUND : LaunchMode.FOREGROUND);
   }
 
   /** Runs {@code exec}, which ends the current script. */
@@ -43,13 +43,13 @@ final class Launcher {
       run.state.status = 0;
       return;
     }
-    call(words.subList(first, words.size()), Manner.EXEC);
+    call(words.subList(first, words.size()), LaunchMode.EXEC);
     if (run.state != null) {
       interpreter.endBranch(interpreter.exits.replaced);
     }
   }
 
-  private void call(List<ShellField> line, Manner manner) {
+  private void call(List<ShellField> line, LaunchMode launchMode) {
     run.budget.enter();
     Invocation invocation = Invocation.of(SimpleCommands.rawTextsOf(line));
     Map<String, ShellVariable> before = applyEnvChanges(invocation, line);
@@ -57,18 +57,18 @@ final class Launcher {
     String path = words.get(0).raw();
     String name = Programs.baseName(path);
     if (invocation.shell().isPresent()) {
-      launchShell(invocation, line, manner);
+      launchShell(invocation, line, launchMode);
     } else if (run.fileContent(run.resolvePath(path)) != null && path.contains("/")) {
       Content script = run.fileContent(run.resolvePath(path));
       launchNestedScript(
-          script.toLocatedText(), ShellFlags.ofFirstLine(script.raw()), words, manner);
+          script.toLocatedText(), ShellFlags.ofFirstLine(script.raw()), words, launchMode);
     } else if (!ShellText.isKnown(name)
         || !filters.run(name, SimpleCommands.rawTextsOf(words.subList(1, words.size())))) {
-      recordExternalProgram(name, words, manner);
+      recordExternalProgram(name, words, launchMode);
     } else if (name.equals("sed") && run.state.status == ShellState.UNKNOWN) {
       run.expectsSuccess = true;
     }
-    if (run.state != null && manner != Manner.EXEC) {
+    if (run.state != null && launchMode != LaunchMode.EXEC) {
       run.state.restore(before);
     }
     run.budget.leave();
@@ -95,23 +95,23 @@ final class Launcher {
   }
 
   /** Interprets {@code sh -c text} and {@code sh file}. */
-  private void launchShell(Invocation invocation, List<ShellField> line, Manner manner) {
+  private void launchShell(Invocation invocation, List<ShellField> line, LaunchMode launchMode) {
     ShellFlags flags = invocation.shell().orElseThrow();
     List<ShellField> words = line.subList(invocation.program(), line.size());
     int at = invocation.scriptIndex();
     if (at >= line.size()) {
-      run.unresolved("a script that comes by the input");
-      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, manner);
+      run.recordUnresolved("a script that comes by the input");
+      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, launchMode);
     } else if (flags.isCommand()) {
       ScriptLine position = run.position();
       LocatedText script =
           LocatedText.of(ShellText.ofRaw(line.get(at).raw()), n -> position.place());
-      launchNestedScript(script, flags, line.subList(at + 1, line.size()), manner);
+      launchNestedScript(script, flags, line.subList(at + 1, line.size()), launchMode);
     } else if (run.fileContent(run.resolvePath(line.get(at).raw())) == null) {
-      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, manner);
+      recordExternalProgram(Programs.baseName(words.get(0).raw()), words, launchMode);
     } else {
       Content script = run.fileContent(run.resolvePath(line.get(at).raw()));
-      launchNestedScript(script.toLocatedText(), flags, line.subList(at, line.size()), manner);
+      launchNestedScript(script.toLocatedText(), flags, line.subList(at, line.size()), launchMode);
     }
   }
 
@@ -121,7 +121,7 @@ final class Launcher {
    * @param words the script name and arguments
    */
   private void launchNestedScript(
-      LocatedText script, ShellFlags flags, List<ShellField> words, Manner manner) {
+      LocatedText script, ShellFlags flags, List<ShellField> words, LaunchMode launchMode) {
     boolean hasName = !words.isEmpty();
     Runnable body = () -> {
       ShellState state = run.state;
@@ -138,14 +138,14 @@ final class Launcher {
       state.allexport = false;
       interpreter.executeScript(script);
     };
-    if (manner == Manner.EXEC) {
+    if (launchMode == LaunchMode.EXEC) {
       interpreter.executeInReplacingShell(body);
     } else {
       interpreter.executeInSubshell(body);
     }
   }
 
-  private void recordExternalProgram(String name, List<ShellField> words, Manner manner) {
+  private void recordExternalProgram(String name, List<ShellField> words, LaunchMode launchMode) {
     boolean lasts = Programs.runsForever(name, words);
     List<Command.Word> listed = new ArrayList<>();
     for (ShellField word : words) {
@@ -157,18 +157,18 @@ final class Launcher {
         run.position().place(),
         findUnknownPathArguments(words),
         run.state.certain,
-        run.pipelineDepth > 0 && manner != Manner.BACKGROUND && !run.isBackground
-            ? Manner.PIPED
-            : manner,
-        failureHandling(manner),
+        run.pipelineDepth > 0 && launchMode != LaunchMode.BACKGROUND && !run.isBackground
+            ? LaunchMode.PIPED
+            : launchMode,
+        failureHandling(launchMode),
         run.isLast && run.handledFailures == 0);
     run.recordCommand(command);
     run.expectsSuccess = Programs.isAction(name);
-    if (lasts || manner == Manner.EXEC && run.subshellDepth == 0) {
+    if (lasts || launchMode == LaunchMode.EXEC && run.subshellDepth == 0) {
       run.recordMainProcess(command);
     }
     run.state.status = ShellState.UNKNOWN;
-    if (COPYING.contains(name)) {
+    if (COPY_PROGRAMS.contains(name)) {
       // The install command has flags that take values, so use only its last two arguments, which
       // are the source and the target.
       int first = name.equals("install") ? Math.max(1, words.size() - 2) : 1;
@@ -176,8 +176,8 @@ final class Launcher {
       return;
     }
     if (!ShellText.isKnown(name)) {
-      run.unresolved("a program with an unknown name");
-    } else if (!lasts && manner != Manner.EXEC) {
+      run.recordUnresolved("a program with an unknown name");
+    } else if (!lasts && launchMode != LaunchMode.EXEC) {
       invalidateArgumentFiles(name, words);
     }
     if (!Programs.isSilent(name)) {
@@ -211,17 +211,17 @@ final class Launcher {
           run.state.files.put(path, Content.REMOVED);
         }
       } else if (isWritten) {
-        run.unresolved(name + ", which may change " + ShellText.ofRaw(word.raw()));
+        run.recordUnresolved(name + ", which may change " + ShellText.ofRaw(word.raw()));
         run.state.files.put(path, Content.unknown(run.position()));
       }
     }
   }
 
-  private Failure failureHandling(Manner manner) {
-    if (manner == Manner.EXEC) {
+  private Failure failureHandling(LaunchMode launchMode) {
+    if (launchMode == LaunchMode.EXEC) {
       return Failure.STOPS;
     }
-    if (manner == Manner.BACKGROUND) {
+    if (launchMode == LaunchMode.BACKGROUND) {
       return Failure.IGNORED;
     }
     if (run.handledFailures > 0 || run.statusReads > 0) {

@@ -111,12 +111,13 @@ record ParameterValues(RunState run, Expansion expansion) {
   /**
    * Appends the operand of an expansion such as {@code ${name:-operand}}.
    *
-   * @param isMeant whether the operand applies; {@code NO} appends an empty string instead, and
+   * @param usesOperand whether the operand applies; {@code NO} appends an empty string instead, and
    *     {@code UNKNOWN} appends an unknown part
    */
-  private void appendOperand(TriState isMeant, ParameterExpansion parameter, FieldList fields) {
-    if (isMeant != TriState.YES) {
-      fields.appendExpandedValue(isMeant == TriState.NO ? "" : ShellText.ANY, parameter.quoted());
+  private void appendOperand(TriState usesOperand, ParameterExpansion parameter, FieldList fields) {
+    if (usesOperand != TriState.YES) {
+      fields.appendExpandedValue(
+          usesOperand == TriState.NO ? "" : ShellText.ANY, parameter.quoted());
     } else if (parameter.quoted()) {
       fields.appendExpandedValue(expansion.expandToText(parameter.operand()), true);
     } else {

@@ -9,7 +9,7 @@ record Printing(RunState run) {
   /**
    * Matches the backslash escapes and options that {@code echo} handles differently across shells.
    */
-  private static final Pattern DIFFERS =
+  private static final Pattern NON_PORTABLE_ECHO_SYNTAX =
       Pattern.compile("\\\\[\\\\abcefnrtvxuU0-7]|^-[neE]*[eE][neE]*$");
 
   void echo(List<ShellField> arguments) {
@@ -21,8 +21,9 @@ record Printing(RunState run) {
     for (int i = first; i < arguments.size(); i++) {
       ShellField argument = arguments.get(i);
       String text = argument.isPattern() ? ShellText.ANY : argument.raw();
-      if (DIFFERS.matcher(text).find()) {
-        run.unresolved("echo with a backslash or an option, which shells print in different ways");
+      if (NON_PORTABLE_ECHO_SYNTAX.matcher(text).find()) {
+        run.recordUnresolved(
+            "echo with a backslash or an option, which shells print in different ways");
         run.write(Content.unknown(run.position()));
         return;
       }
@@ -65,7 +66,7 @@ record Printing(RunState run) {
     String[] texts = format.split("%s", -1);
     if (String.join("", texts).matches("(?s)-.*|.*[%\\\\\0].*")
         || SimpleCommands.hasUnknownWordCount(arguments)) {
-      run.unresolved("the format of printf");
+      run.recordUnresolved("the format of printf");
       run.write(Content.unknown(run.position()));
       if (words.contains("-v")) {
         run.markVariablesUnknown(String.join(" ", words));
@@ -75,7 +76,7 @@ record Printing(RunState run) {
     Iterator<String> values = words.listIterator(1);
     StringBuilder out = new StringBuilder();
     do {
-      run.budget.work(format.length());
+      run.budget.chargeForCharacters(format.length());
       out.append(texts[0]);
       for (int i = 1; i < texts.length; i++) {
         out.append(values.hasNext() ? values.next() : "").append(texts[i]);

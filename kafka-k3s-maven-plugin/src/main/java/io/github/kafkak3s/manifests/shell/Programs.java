@@ -6,7 +6,7 @@ import java.util.Set;
 /** Classifies well-known programs by name. */
 final class Programs {
 
-  private static final Set<String> ACTIONS = Set.of("""
+  private static final Set<String> SIDE_EFFECT_PROGRAMS = Set.of("""
       mkdir cp mv rm chmod chown chgrp ln touch install sleep sync kafka-storage kafka-storage.sh \
       sed setfacl rmdir tar mount \
       """.split(" "));
@@ -23,7 +23,7 @@ final class Programs {
       "/__cacert_entrypoint.sh",
       "/opt/bitnami/scripts/kafka/run.sh");
 
-  private static final List<String> READERS = List.of("""
+  private static final List<String> NON_MODIFYING_PROGRAMS = List.of("""
       kafka zookeeper connect java openssl keytool curl nc wget cub diff cmp test logger chmod chown \
       chgrp setfacl mkdir touch sleep sync \
       """.split(" "));
@@ -37,7 +37,7 @@ final class Programs {
 
   /** Returns whether a program is run for its side effect, so that scripts expect it to succeed. */
   static boolean isAction(String name) {
-    return ACTIONS.contains(name);
+    return SIDE_EFFECT_PROGRAMS.contains(name);
   }
 
   /** Returns whether a program prints nothing. */
@@ -47,7 +47,7 @@ final class Programs {
 
   /** Returns whether a program is known not to modify the files passed to it. */
   static boolean onlyReads(String name) {
-    return READERS.stream().anyMatch(name::startsWith);
+    return NON_MODIFYING_PROGRAMS.stream().anyMatch(name::startsWith);
   }
 
   /**

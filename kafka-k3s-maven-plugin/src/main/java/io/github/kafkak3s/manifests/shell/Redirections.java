@@ -29,8 +29,8 @@ record Redirections(RunState run, Expansion expansion) {
   private void apply(Redirect redirect) {
     run.line = redirect.line();
     ShellState state = run.state;
-    if (redirect.here() != null) {
-      state.in = expansion.expandHereDocument(redirect.here().lines);
+    if (redirect.hereDocument() != null) {
+      state.in = expansion.expandHereDocument(redirect.hereDocument().lines);
       return;
     }
     String target = expansion.expandToText(redirect.target());
@@ -41,7 +41,7 @@ record Redirections(RunState run, Expansion expansion) {
       case "<" ->
         state.in =
             target.equals("/dev/null") ? Content.EMPTY : run.fileOrUnknown(run.resolvePath(target));
-      case "<&", "<>" -> state.in = Content.LOST;
+      case "<&", "<>" -> state.in = Content.UNKNOWN_INPUT;
       default -> {
         boolean isDescriptor = operator.equals(">&") && target.matches("[0-9-]");
         if (isDescriptor && isOutput && !target.equals("1")) {
@@ -69,7 +69,7 @@ record Redirections(RunState run, Expansion expansion) {
     }
     String path = run.resolvePath(target);
     if (!RunState.isFile(path)) {
-      run.unresolved("which file is written here");
+      run.recordUnresolved("which file is written here");
       return null;
     }
     if (!appends) {

@@ -42,15 +42,15 @@ final class Regex {
    *
    * @param quantifier the quantifier for {@code *}: {@code *} for the longest match, {@code *?} for
    *     the shortest
-   * @param before a Java regular expression to prepend
-   * @param behind a Java regular expression to append
+   * @param prefix a Java regular expression to prepend
+   * @param suffix a Java regular expression to append
    */
-  static Regex ofPattern(ShellField field, String quantifier, String before, String behind) {
+  static Regex ofPattern(ShellField field, String quantifier, String prefix, String suffix) {
     String text = field.raw();
     if (!ShellText.isKnown(text) || field.isPattern() && text.contains("[")) {
       return null;
     }
-    StringBuilder out = new StringBuilder(before);
+    StringBuilder out = new StringBuilder(prefix);
     for (char c : text.toCharArray()) {
       if (field.isPattern() && (c == '*' || c == '?')) {
         out.append(c == '*' ? "." + quantifier : ".");
@@ -58,7 +58,7 @@ final class Regex {
         out.append(c < 0x80 && !Cursor.isNamePart(c) ? "\\" : "").append(c);
       }
     }
-    return new Regex(Pattern.compile(out + behind, Pattern.DOTALL), false);
+    return new Regex(Pattern.compile(out + suffix, Pattern.DOTALL), false);
   }
 
   /** Returns whether Java's first match is also the longest match, as POSIX requires. */
@@ -71,7 +71,7 @@ final class Regex {
    * matches are aborted.
    */
   Matcher matcher(String text, RunBudget budget) {
-    return pattern.matcher(new CountedText(text, () -> budget.work(1)));
+    return pattern.matcher(new CountedText(text, () -> budget.chargeForCharacters(1)));
   }
 
   /** Translates a POSIX regular expression to Java syntax. */

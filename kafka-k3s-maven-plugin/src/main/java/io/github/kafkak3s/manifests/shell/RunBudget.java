@@ -34,7 +34,7 @@ final class RunBudget {
     }
   }
 
-  void work(long characters) {
+  void chargeForCharacters(long characters) {
     work += characters;
     if (work > MAX_WORK) {
       throw new Exhausted("too much text");
@@ -46,7 +46,7 @@ final class RunBudget {
     if (text.length() > MAX_TEXT_LENGTH) {
       throw new Exhausted("a text of more than " + MAX_TEXT_LENGTH + " characters");
     }
-    work(text.length());
+    chargeForCharacters(text.length());
     return text;
   }
 

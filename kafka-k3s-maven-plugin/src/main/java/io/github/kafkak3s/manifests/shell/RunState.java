@@ -106,11 +106,11 @@ final class RunState {
   }
 
   /** Records an unsupported construct, at most once per line. */
-  void unresolved(String what) {
+  void recordUnresolved(String description) {
     if (unresolved.size() < 100) {
       unresolved.computeIfAbsent(
           System.identityHashCode(source) + ":" + line,
-          key -> new Issue(position().place(), what));
+          key -> new Issue(position().place(), description));
     }
   }
 
@@ -118,8 +118,8 @@ final class RunState {
    * Records shell code that cannot be interpreted. All variables and the exit status become
    * unknown.
    */
-  void skipCode(String what) {
-    unresolved(what);
+  void skipCode(String description) {
+    recordUnresolved(description);
     write(Content.unknown(position()));
     state.markAllUnknown();
     state.status = ShellState.UNKNOWN;
@@ -130,9 +130,9 @@ final class RunState {
   }
 
   /** Records why a branch fails. Only the first reason is kept. */
-  void recordFailure(String what) {
+  void recordFailure(String reason) {
     if (failure == null) {
-      failure = new Issue(position().place(), what);
+      failure = new Issue(position().place(), reason);
     }
   }
 
@@ -261,7 +261,7 @@ final class RunState {
     }
     ShellState before = state;
     state = one;
-    budget.work(16L * (one.variables.size() + one.files.size()));
+    budget.chargeForCharacters(16L * (one.variables.size() + one.files.size()));
     one.mergeWith(other, this::assumedVariable, this::originalFileContent);
     state = before;
     return one;

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
  * The parts of the result that are the same for all samples count as known.
  */
 final class SampleLines {
-  private static final List<String> TEXTS =
+  private static final List<String> SAMPLE_VALUES =
       List.of("", "a", "Z", "0", "17", "-", "x-1.y:2", "a b=c,d/e", "@_", "\"'#;", "k-k-0");
 
   private SampleLines() {}
@@ -17,18 +17,18 @@ final class SampleLines {
   /**
    * Applies an edit to a partly unknown line. Returns null if the edit changes none of the samples.
    *
-   * @param sought the text that the edit searches for; its substrings are used as additional sample
-   *     values
+   * @param searchText the text that the edit searches for; its substrings are used as additional
+   *     sample values
    */
-  static String editPartlyKnownText(String line, String sought, UnaryOperator<String> edit) {
-    List<String> texts = new ArrayList<>(TEXTS);
-    int length = Math.min(sought.length(), 20);
+  static String editPartlyKnownText(String line, String searchText, UnaryOperator<String> edit) {
+    List<String> texts = new ArrayList<>(SAMPLE_VALUES);
+    int length = Math.min(searchText.length(), 20);
     for (int i = 0; i < length; i++) {
-      texts.addAll(List.of("x" + sought.substring(0, i + 1), sought.substring(i) + "x"));
+      texts.addAll(List.of("x" + searchText.substring(0, i + 1), searchText.substring(i) + "x"));
       for (int end = i + 1; end <= length; end++) {
-        texts.add(sought.substring(i, end));
+        texts.add(searchText.substring(i, end));
       }
-      texts.add(sought.substring(i));
+      texts.add(searchText.substring(i));
     }
     String merged = null;
     boolean changes = false;

@@ -20,7 +20,7 @@ import java.util.SortedMap;
  *     {@link ShellText#toString}
  * @param commands the programs invoked, in order
  * @param unresolved the unsupported constructs, in order
- * @param mayHaveSetMore whether unsupported code may have set variables that are not in
+ * @param mayHaveUnknownVariables whether unsupported code may have set variables that are not in
  *     {@code environment}
  * @param failure the location and reason of the failure, if the script fails on every known path
  */
@@ -31,7 +31,7 @@ public record ScriptRun(
     SortedMap<String, LocatedText> files,
     List<Command> commands,
     List<Issue> unresolved,
-    boolean mayHaveSetMore,
+    boolean mayHaveUnknownVariables,
     Optional<Issue> failure) {
   public ScriptRun {
     starts = List.copyOf(starts);
@@ -68,11 +68,11 @@ public record ScriptRun(
   /**
    * An unsupported construct or a failure in a script.
    *
-   * @param what a description for messages
+   * @param description a description for messages
    */
-  public record Issue(Place place, String what) {}
+  public record Issue(Place place, String description) {}
 
-  public boolean isUnderstood() {
+  public boolean isFullyAnalyzed() {
     return unresolved.isEmpty();
   }
 

@@ -57,20 +57,20 @@ record Sed(RunState run, Filters filters) {
       if (RunState.isFile(path)) {
         run.state.files.put(path, applyEdits(run.fileOrUnknown(path), all));
       } else {
-        run.unresolved("which file is changed here");
+        run.recordUnresolved("which file is changed here");
       }
     }
     return new Filters.Result(Content.EMPTY, status);
   }
 
-  private Filters.Result handleUnsupportedScript(List<String> changed, String what) {
-    for (String file : changed) {
+  private Filters.Result handleUnsupportedScript(List<String> editedFiles, String description) {
+    for (String file : editedFiles) {
       String path = run.resolvePath(file);
       if (run.fileContent(path) != null) {
         run.state.files.put(path, Content.unknown(run.position()));
       }
     }
-    return filters.unsupportedResult("sed " + ShellText.ofRaw(what));
+    return filters.unsupportedResult("sed " + ShellText.ofRaw(description));
   }
 
   private Content applyEdits(Content input, List<Edit> edits) {
@@ -80,7 +80,7 @@ record Sed(RunState run, Filters filters) {
       String line = lines.get(i);
       ScriptLine position = input.position(i);
       for (int e = 0; line != null && e < edits.size(); e++) {
-        run.budget.work(line.length() + 8L);
+        run.budget.chargeForCharacters(line.length() + 8L);
         String changed = line.equals(ShellText.ANY) ? null : editLine(edits.get(e), line);
         if (changed != null && edits.get(e).text() == null) {
           line = ShellText.isKnown(line) ? null : ShellText.ANY;
@@ -124,7 +124,7 @@ record Sed(RunState run, Filters filters) {
             ShellText.mergeAlternatives(matcher.group(), out.substring(start)));
       }
       from = matcher.end();
-      run.budget.work(out.length());
+      run.budget.chargeForCharacters(out.length());
     } while (edit.global() && matcher.find());
     return run.budget.chargeForText(
         ShellText.collapseUnknownParts(out.append(line, from, line.length()).toString()));

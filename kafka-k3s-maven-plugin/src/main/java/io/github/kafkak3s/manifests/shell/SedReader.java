@@ -64,7 +64,7 @@ final class SedReader {
     return null;
   }
 
-  private boolean isEnd() {
+  private boolean isAtEndOfCommand() {
     skip(" \t");
     return at >= text.length() || text.charAt(at) == ';' || text.charAt(at) == '\n';
   }
@@ -74,7 +74,9 @@ final class SedReader {
     Regex regex = body == null ? null : Regex.of(body, extended);
     skip(" \t");
     boolean deletes = text.startsWith("d", at++);
-    return regex != null && deletes && isEnd() ? new Edit(regex, null, false, true) : null;
+    return regex != null && deletes && isAtEndOfCommand()
+        ? new Edit(regex, null, false, true)
+        : null;
   }
 
   private Edit parseSubstitution() {
@@ -82,14 +84,14 @@ final class SedReader {
     String body = readToDelimiter(delimiter);
     String replacement = body == null ? null : readToDelimiter(delimiter);
     if (replacement == null
-        || delimiter == ShellText.GAP
+        || delimiter == ShellText.UNKNOWN_MARKER
         || body.isEmpty()
         || LETTER_ESCAPE.matcher(replacement).find()) {
       return null;
     }
     boolean global = at < text.length() && text.charAt(at) == 'g';
     at += global ? 1 : 0;
-    if (!isEnd()) {
+    if (!isAtEndOfCommand()) {
       return null;
     }
     // An unknown part of the sed pattern could match any text, so replace it with ".*".

@@ -55,7 +55,7 @@ public final class Shell {
       flags.apply(first);
       interpreter.executeScript(script);
     } catch (RunBudget.Exhausted exhausted) {
-      run.unresolved("a script that takes " + exhausted.getMessage());
+      run.recordUnresolved("a script that takes " + exhausted.getMessage());
       return resultAfterExceededLimit(run, run.state == null ? first : run.state);
     }
     if (run.state != null) {

@@ -100,13 +100,14 @@ final class ShellState {
 
   /**
    * Marks as unknown the variables that differ from {@code before} and the files that differ from
-   * {@code earlier}.
+   * {@code earlierFiles}.
    */
-  void markChangesUnknown(ShellState before, Map<String, Content> earlier, ScriptLine position) {
+  void markChangesUnknown(
+      ShellState before, Map<String, Content> earlierFiles, ScriptLine position) {
     variables.replaceAll((name, variable) ->
         variable.equals(before.variables.get(name)) ? variable : variable.withUnknownValue());
-    files.replaceAll(
-        (path, content) -> content.equals(earlier.get(path)) ? content : Content.unknown(position));
+    files.replaceAll((path, content) ->
+        content.equals(earlierFiles.get(path)) ? content : Content.unknown(position));
     wordsUnknown |= !words.equals(before.words);
   }
 
@@ -151,13 +152,13 @@ final class ShellState {
   /** Merges another branch into this state. Values that differ become unknown. */
   void mergeWith(
       ShellState other,
-      Function<String, ShellVariable> unlisted,
-      Function<String, Content> unwritten) {
+      Function<String, ShellVariable> variableFallback,
+      Function<String, Content> fileFallback) {
     for (String name : union(variables.keySet(), other.variables.keySet())) {
       ShellVariable mine = variables.get(name);
-      mine = mine == null ? unlisted.apply(name) : mine;
+      mine = mine == null ? variableFallback.apply(name) : mine;
       ShellVariable its = other.variables.get(name);
-      its = its == null ? unlisted.apply(name) : its;
+      its = its == null ? variableFallback.apply(name) : its;
       variables.put(name, ShellVariable.mergeBranches(mine, its));
     }
     for (String name : union(functions.keySet(), other.functions.keySet())) {
@@ -173,13 +174,13 @@ final class ShellState {
         files.put(
             path,
             Content.mergeBranches(
-                mine == null ? unwritten.apply(path) : mine,
-                its == null ? unwritten.apply(path) : its));
+                mine == null ? fileFallback.apply(path) : mine,
+                its == null ? fileFallback.apply(path) : its));
       }
     }
     wordsUnknown |= other.wordsUnknown || !words.equals(other.words);
     if (in != other.in) {
-      in = Content.LOST;
+      in = Content.UNKNOWN_INPUT;
     }
     directory = ShellText.mergeAlternatives(directory, other.directory);
     status = status == other.status ? status : hasFailed() && other.hasFailed() ? FAILED : UNKNOWN;

@@ -14,7 +14,7 @@ public final class ShellText {
   public static final String PLACEHOLDER = "<unknown>";
 
   /** The marker for an unknown part. Shell strings cannot contain NUL. */
-  static final char GAP = '\0';
+  static final char UNKNOWN_MARKER = '\0';
 
   /** The raw form of an entirely unknown text. */
   static final String ANY = "\0";
@@ -32,7 +32,7 @@ public final class ShellText {
   public static ShellText of(String text) {
     return text.isEmpty()
         ? EMPTY
-        : new ShellText(text.indexOf(GAP) < 0 ? text : text.replace(ANY, ""));
+        : new ShellText(text.indexOf(UNKNOWN_MARKER) < 0 ? text : text.replace(ANY, ""));
   }
 
   /** Creates a fully known text, or an unknown text if the value is absent. */
@@ -93,7 +93,7 @@ public final class ShellText {
   }
 
   static boolean isKnown(String raw) {
-    return raw.indexOf(GAP) < 0;
+    return raw.indexOf(UNKNOWN_MARKER) < 0;
   }
 
   static String collapseUnknownParts(String raw) {
@@ -102,7 +102,7 @@ public final class ShellText {
     }
     StringBuilder squeezed = new StringBuilder(raw.length());
     for (int i = 0; i < raw.length(); i++) {
-      if (raw.charAt(i) != GAP || i == 0 || raw.charAt(i - 1) != GAP) {
+      if (raw.charAt(i) != UNKNOWN_MARKER || i == 0 || raw.charAt(i - 1) != UNKNOWN_MARKER) {
         squeezed.append(raw.charAt(i));
       }
     }
@@ -124,7 +124,8 @@ public final class ShellText {
         && one.charAt(one.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
       tail++;
     }
-    return collapseUnknownParts(one.substring(0, head) + GAP + one.substring(one.length() - tail));
+    return collapseUnknownParts(
+        one.substring(0, head) + UNKNOWN_MARKER + one.substring(one.length() - tail));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.github.kafkak3s.manifests.shell;
 
 import io.github.kafkak3s.manifests.shell.Syntax.Assignment;
-import io.github.kafkak3s.manifests.shell.Syntax.Here;
+import io.github.kafkak3s.manifests.shell.Syntax.HereDocument;
 import io.github.kafkak3s.manifests.shell.Syntax.Literal;
 import io.github.kafkak3s.manifests.shell.Syntax.Node;
 import io.github.kafkak3s.manifests.shell.Syntax.Part;
@@ -18,13 +18,14 @@ import java.util.regex.Pattern;
 /** Parses simple commands: assignments, words and redirections. */
 final class SimpleReader {
   /** The builtins whose arguments may be assignments. */
-  static final Set<String> DECLARING = Set.of("export", "readonly", "local", "declare", "typeset");
+  static final Set<String> DECLARATION_BUILTINS =
+      Set.of("export", "readonly", "local", "declare", "typeset");
 
   /** The redirection operators, longest first so that a prefix does not match too early. */
   private static final List<String> OPERATORS =
       List.of("&>>", "<<<", "<<-", "&>", ">>", ">|", ">&", "<<", "<>", "<&", ">", "<");
 
-  private static final Pattern ITEM = Pattern.compile("\\[[^]\\s]{0,200}+](?=\\+?=)");
+  private static final Pattern ARRAY_SUBSCRIPT = Pattern.compile("\\[[^]\\s]{0,200}+](?=\\+?=)");
 
   private final Cursor in;
   private final WordReader words;
@@ -57,7 +58,7 @@ final class SimpleReader {
       }
       Word word = words.readWord();
       String bare = word.unquotedLiteralText();
-      declares |= arguments.isEmpty() && bare != null && DECLARING.contains(bare);
+      declares |= arguments.isEmpty() && bare != null && DECLARATION_BUILTINS.contains(bare);
       arguments.add(word);
     }
     if (assignments.isEmpty() && arguments.isEmpty() && redirects.isEmpty()) {
@@ -76,8 +77,9 @@ final class SimpleReader {
     int at = in.at;
     int line = in.line;
     String name = in.readIdentifier();
-    Matcher item =
-        ITEM.matcher(in.text).region(Math.min(in.at, in.text.length()), in.text.length());
+    Matcher item = ARRAY_SUBSCRIPT
+        .matcher(in.text)
+        .region(Math.min(in.at, in.text.length()), in.text.length());
     boolean isItem = !name.isEmpty() && item.lookingAt();
     in.at = isItem ? item.end() : in.at;
     boolean appends = in.peekRaw() == '+' && in.peekRaw(1) == '=';
@@ -97,7 +99,7 @@ final class SimpleReader {
   }
 
   private void skipList() throws SyntaxException {
-    for (in.skipBlanks(); !in.tryConsume(")"); in.skipBlanks()) {
+    for (in.skipWhitespace(); !in.tryConsume(")"); in.skipWhitespace()) {
       if (in.peek() == '\n') {
         in.take();
       } else if (Cursor.isMetacharacter(in.peek())) {
@@ -110,7 +112,7 @@ final class SimpleReader {
 
   /** Parses a redirection. Returns null and consumes only whitespace if none follows. */
   Redirect parseRedirect() throws SyntaxException {
-    in.skipBlanks();
+    in.skipWhitespace();
     int line = in.line;
     int at = in.at;
     int descriptor = -1;
@@ -131,7 +133,7 @@ final class SimpleReader {
       return null;
     }
     in.tryConsume(operator);
-    in.skipBlanks();
+    in.skipWhitespace();
     if (!words.isAtWord()) {
       throw in.syntaxError("nothing after " + operator);
     }
@@ -148,7 +150,7 @@ final class SimpleReader {
       delimiter.append(literal.text());
       quoted |= literal.quoted();
     }
-    Here here = new Here(delimiter.toString(), quoted, operator.equals("<<-"));
+    HereDocument here = new HereDocument(delimiter.toString(), quoted, operator.equals("<<-"));
     in.pending.add(here);
     return new Redirect(descriptor, operator, target, here, line);
   }

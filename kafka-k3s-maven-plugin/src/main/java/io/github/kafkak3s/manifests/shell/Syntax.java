@@ -89,18 +89,19 @@ final class Syntax {
    * @param descriptor the file descriptor, or -1 for the default
    * @param operator the operator, such as {@code >}, {@code >>}, {@code <}, {@code >&} or
    *     {@code <<}
-   * @param here the here-document, or null
+   * @param hereDocument the here-document, or null
    */
-  record Redirect(int descriptor, String operator, Word target, Here here, int line) {}
+  record Redirect(
+      int descriptor, String operator, Word target, HereDocument hereDocument, int line) {}
 
   /** A here-document. Its lines are read after the end of the line that introduces it. */
-  static final class Here {
+  static final class HereDocument {
     final String delimiter;
     final boolean quoted;
     final boolean stripsTabs;
     List<Word> lines = List.of();
 
-    Here(String delimiter, boolean quoted, boolean stripsTabs) {
+    HereDocument(String delimiter, boolean quoted, boolean stripsTabs) {
       this.delimiter = delimiter;
       this.quoted = quoted;
       this.stripsTabs = stripsTabs;
@@ -110,9 +111,9 @@ final class Syntax {
   /**
    * A word, or one line of a here-document including its newline.
    *
-   * @param breaks the number of literal newlines in the word
+   * @param newlineCount the number of literal newlines in the word
    */
-  record Word(List<Part> parts, int line, int breaks) {
+  record Word(List<Part> parts, int line, int newlineCount) {
     static Word quoted(String text, int line) {
       return new Word(List.of(new Literal(text, true)), line, 0);
     }
@@ -151,7 +152,7 @@ final class Syntax {
   /**
    * An unsupported part of a word.
    *
-   * @param isText whether the part expands to exactly one word
+   * @param isSingleWord whether the part expands to exactly one word
    */
-  record UnknownPart(String what, boolean isText) implements Part {}
+  record UnknownPart(String description, boolean isSingleWord) implements Part {}
 }

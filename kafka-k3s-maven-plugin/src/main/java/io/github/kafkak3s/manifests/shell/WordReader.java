@@ -3,7 +3,7 @@ package io.github.kafkak3s.manifests.shell;
 import io.github.kafkak3s.manifests.shell.Syntax.ArithmeticExpansion;
 import io.github.kafkak3s.manifests.shell.Syntax.Block;
 import io.github.kafkak3s.manifests.shell.Syntax.CommandSubstitution;
-import io.github.kafkak3s.manifests.shell.Syntax.Here;
+import io.github.kafkak3s.manifests.shell.Syntax.HereDocument;
 import io.github.kafkak3s.manifests.shell.Syntax.Literal;
 import io.github.kafkak3s.manifests.shell.Syntax.ParameterExpansion;
 import io.github.kafkak3s.manifests.shell.Syntax.Part;
@@ -22,7 +22,7 @@ record WordReader(Cursor in) {
   /** Matches candidates for bash brace expansion, such as {@code {a,b}} and {@code {0..2}}. */
   private static final Pattern BRACES = Pattern.compile("\\{[^{}\\s;]*+}");
 
-  private static final Pattern SEVERAL = Pattern.compile(",|\\.\\.");
+  private static final Pattern BRACE_EXPANSION_SEPARATOR = Pattern.compile(",|\\.\\.");
 
   /** Matches escapes that Java supports but shells do not. */
   private static final Pattern JAVA_ESCAPE = Pattern.compile("\\\\[s\\n\\r]");
@@ -90,13 +90,13 @@ record WordReader(Cursor in) {
    * Parses a word up to the first of the given terminator characters that is outside nested quotes
    * and expansions. The terminator is not consumed.
    */
-  private Word parseWordUntil(String ends, boolean inQuotes) throws SyntaxException {
+  private Word parseWordUntil(String terminators, boolean inQuotes) throws SyntaxException {
     int line = in.line;
     Parts parts = new Parts();
     in.enter();
-    while (ends.indexOf(in.peek()) < 0) {
+    while (terminators.indexOf(in.peek()) < 0) {
       if (in.atEnd()) {
-        throw in.syntaxError("no " + ends.charAt(ends.length() - 1));
+        throw in.syntaxError("no " + terminators.charAt(terminators.length() - 1));
       }
       if (inQuotes) {
         parseQuotedPart(parts, true);
@@ -131,7 +131,8 @@ record WordReader(Cursor in) {
       }
       case '{' -> {
         Matcher braces = BRACES.matcher(in.text).region(in.at, in.text.length());
-        if (braces.lookingAt() && SEVERAL.matcher(braces.group()).find()) {
+        if (braces.lookingAt()
+            && BRACE_EXPANSION_SEPARATOR.matcher(braces.group()).find()) {
           in.at = braces.end();
           parts.add(new UnknownPart("brace expansion", false));
         } else {
@@ -216,7 +217,7 @@ record WordReader(Cursor in) {
       parseDoubleQuoted(parts);
     } else if (Cursor.isNameStart(c)) {
       parts.add(ParameterExpansion.of(in.readIdentifier(), quoted));
-    } else if (c >= '0' && c <= '9' || isSpecial(c)) {
+    } else if (c >= '0' && c <= '9' || isSpecialParameter(c)) {
       parts.add(ParameterExpansion.of(String.valueOf(in.take()), quoted));
     } else {
       parts.add('$', quoted);
@@ -234,7 +235,7 @@ record WordReader(Cursor in) {
     return ShellText.isKnown(meant) ? new Literal(meant, true) : new UnknownPart("$' '", true);
   }
 
-  private static boolean isSpecial(char c) {
+  private static boolean isSpecialParameter(char c) {
     return "@*#?-$!".indexOf(c) >= 0;
   }
 
@@ -271,7 +272,7 @@ record WordReader(Cursor in) {
     int start = in.at;
     if ((prefix == '#' || prefix == '!') && in.peekRaw(1) != '}') {
       parseWordUntil("}", quoted);
-      return new UnknownPart("${" + prefix + "…}", quoted && !isList(start));
+      return new UnknownPart("${" + prefix + "…}", quoted && !mayExpandToArray(start));
     }
     String name = parseParameterName();
     if (in.peek() == '}') {
@@ -286,14 +287,14 @@ record WordReader(Cursor in) {
     }
     char operator = in.peek();
     parseWordUntil("}", false);
-    return new UnknownPart("${" + name + operator + "…}", quoted && !isList(start));
+    return new UnknownPart("${" + name + operator + "…}", quoted && !mayExpandToArray(start));
   }
 
   /**
    * Returns whether the text since {@code start} may expand to an array, such as
    * {@code ${names[@]}}.
    */
-  private boolean isList(int start) {
+  private boolean mayExpandToArray(int start) {
     return in.text.substring(start, in.at).indexOf('@') >= 0;
   }
 
@@ -306,7 +307,7 @@ record WordReader(Cursor in) {
     while (in.peek() >= '0' && in.peek() <= '9') {
       digits.append(in.take());
     }
-    if (digits.isEmpty() && !isSpecial(in.peek())) {
+    if (digits.isEmpty() && !isSpecialParameter(in.peek())) {
       throw in.syntaxError("a bad substitution");
     }
     return digits.isEmpty() ? String.valueOf(in.take()) : digits.toString();
@@ -341,7 +342,7 @@ record WordReader(Cursor in) {
   /** Reads the here-documents introduced on the previous line. */
   void readHereDocuments() throws SyntaxException {
     while (!in.pending.isEmpty()) {
-      Here here = in.pending.remove();
+      HereDocument here = in.pending.remove();
       int first = in.line;
       StringBuilder body = new StringBuilder();
       while (in.at < in.text.length()) {

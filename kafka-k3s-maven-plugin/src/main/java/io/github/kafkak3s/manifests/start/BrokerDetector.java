@@ -31,7 +31,8 @@ public record BrokerDetector(
       NODE_ID OFFSETS_TOPIC_REPLICATION_FACTOR PROCESS_ROLES \
       """.split(" "));
 
-  private static final Set<String> NAMES = Set.of("kafka", "kraft", "broker", "brokers");
+  private static final Set<String> BROKER_NAME_WORDS =
+      Set.of("kafka", "kraft", "broker", "brokers");
 
   /** Words in the names of ecosystem tools, proxies and other messaging systems. */
   private static final Set<String> NON_BROKER_WORDS = Set.of("""
@@ -41,7 +42,7 @@ public record BrokerDetector(
       topics ui web zk zookeeper envoy haproxy kroxylicious nginx toxiproxy traefik zilla \
       """.split(" "));
 
-  private static final Set<String> PORTS =
+  private static final Set<String> COMMON_BROKER_PORTS =
       Set.of("9091", "9092", "9093", "9094", "9095", "19092", "29092", "29093");
 
   private static final Pattern NOT_LETTERS = Pattern.compile("[^a-z]+");
@@ -126,7 +127,7 @@ public record BrokerDetector(
       return isNamed || hasPort || hasVolume;
     }
     boolean isStateful = workload.object().is("StatefulSet");
-    boolean isOnlyKafka = isImageNamed || NAMES.contains(container.name());
+    boolean isOnlyKafka = isImageNamed || BROKER_NAME_WORDS.contains(container.name());
     return isNamed
         && !isClient()
         && (hasPort ? isStateful || hasVolume || isOnlyKafka : isImageNamed && hasVolume);
@@ -164,7 +165,7 @@ public record BrokerDetector(
 
   private static boolean hasPort(Container container) {
     return container.node().itemsAt("ports").stream()
-        .anyMatch(port -> PORTS.contains(port.textAt("containerPort")));
+        .anyMatch(port -> COMMON_BROKER_PORTS.contains(port.textAt("containerPort")));
   }
 
   private static boolean runsOtherProgram(ProcessLaunch launch) {
@@ -203,7 +204,7 @@ public record BrokerDetector(
   }
 
   private static boolean hasKafkaLikeName(String name) {
-    return hasWord(name, NAMES);
+    return hasWord(name, BROKER_NAME_WORDS);
   }
 
   /** Returns whether an image belongs to another program, such as ZooKeeper or Kafka Connect. */

@@ -85,8 +85,8 @@ public record ConfigFile(
     return source.kind() + "/" + source.namespace() + "/" + source.name() + "/" + key;
   }
 
-  ConfigFile withPathAndMount(String other, Container.Mount otherMount) {
-    return new ConfigFile(other, source, key, keyPlace, text, otherMount, properties);
+  ConfigFile withPathAndMount(String newPath, Container.Mount newMount) {
+    return new ConfigFile(newPath, source, key, keyPlace, text, newMount, properties);
   }
 
   public boolean isKafkaProperties() {

@@ -23,7 +23,7 @@ public final class ConfigObjects {
       default.replication.factor min.insync.replicas \
       """.split(" "));
 
-  private static final Set<String> OTHER_ENDINGS =
+  private static final Set<String> NON_PROPERTIES_EXTENSIONS =
       Set.of("sh", "bash", "yaml", "yml", "json", "xml", "py", "conf", "jks", "pem", "crt", "key");
 
   private final ManifestSet set;
@@ -58,7 +58,8 @@ public final class ConfigObjects {
 
   private Optional<Properties> parse(ConfigKey key) {
     String ending = key.key().substring(key.key().lastIndexOf('.') + 1);
-    boolean isOther = OTHER_ENDINGS.contains(ending) && !key.key().equals("server.conf");
+    boolean isOther =
+        NON_PROPERTIES_EXTENSIONS.contains(ending) && !key.key().equals("server.conf");
     Optional<LocatedText> text = isOther ? Optional.empty() : text(key);
     if (text.isEmpty() || key.text().orElseThrow().startsWith("#!")) {
       return Optional.empty();

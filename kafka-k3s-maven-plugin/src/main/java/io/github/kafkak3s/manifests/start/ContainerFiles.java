@@ -22,10 +22,10 @@ import java.util.Optional;
  *     path
  * @param texts the content of all known files by path, including files written by earlier
  *     containers
- * @param unknown the mounts whose content is not in the bundle
+ * @param unknownMounts the mounts whose content is not in the bundle
  */
 public record ContainerFiles(
-    Map<String, ConfigFile> configs, Map<String, LocatedText> texts, List<Mount> unknown) {
+    Map<String, ConfigFile> configs, Map<String, LocatedText> texts, List<Mount> unknownMounts) {
 
   /** Reads the mounts of a container. */
   static ContainerFiles of(
@@ -33,7 +33,7 @@ public record ContainerFiles(
       Container container,
       Environment environment,
       ConfigObjects objects,
-      StartReader.Volumes before) {
+      StartReader.Volumes earlierWrites) {
     ContainerFiles files =
         new ContainerFiles(new LinkedHashMap<>(), new LinkedHashMap<>(), new ArrayList<>());
     for (Mount mount : container.mounts()) {
@@ -42,11 +42,11 @@ public record ContainerFiles(
       Optional<YamlMap> volume = pod.workload().volume(mount.volume());
       boolean isMisspelt =
           volume.isEmpty() && pod.workload().findClaimTemplate(mount.volume()).isEmpty();
-      if (isMisspelt || before.opaque().contains(mount.volume())) {
-        files.unknown.add(mount);
+      if (isMisspelt || earlierWrites.opaque().contains(mount.volume())) {
+        files.unknownMounts.add(mount);
       }
       if (subPath.isEmpty()) {
-        files.unknown.add(mount);
+        files.unknownMounts.add(mount);
         continue;
       }
       if (volume.isPresent()) {
@@ -57,14 +57,15 @@ public record ContainerFiles(
         if (isOfKeys && !subPath.get().isEmpty() && files.texts.size() == known) {
           // The content of the mount is unknown, because the key named by subPath is missing or its
           // value is not text.
-          files.unknown.add(mount);
+          files.unknownMounts.add(mount);
         }
       }
-      Map<String, LocatedText> earlier = before.written().getOrDefault(mount.volume(), Map.of());
+      Map<String, LocatedText> earlier =
+          earlierWrites.written().getOrDefault(mount.volume(), Map.of());
       for (Map.Entry<String, LocatedText> file : earlier.entrySet()) {
         Optional<String> place = files.toContainerPath(mount, subPath.get(), file.getKey());
         if (place.isPresent()) {
-          ConfigFile original = before.copies().get(file.getValue());
+          ConfigFile original = earlierWrites.copies().get(file.getValue());
           files.texts.put(place.get(), original == null ? file.getValue() : original.text());
           if (original != null) {
             files.configs.put(place.get(), original.withPathAndMount(place.get(), mount));
@@ -79,16 +80,16 @@ public record ContainerFiles(
    * Maps a path in a volume to its path in the container. Returns empty if the mount's subPath
    * excludes it.
    */
-  private Optional<String> toContainerPath(Mount mount, String subPath, String inVolume) {
+  private Optional<String> toContainerPath(Mount mount, String subPath, String pathInVolume) {
     String sub = normalizeSubPath(subPath);
     if (sub.isEmpty()) {
-      return Optional.of(joinPath(mount.path(), inVolume));
+      return Optional.of(joinPath(mount.path(), pathInVolume));
     }
-    if (inVolume.equals(sub)) {
+    if (pathInVolume.equals(sub)) {
       return Optional.of(mount.path());
     }
-    return inVolume.startsWith(sub + "/")
-        ? Optional.of(joinPath(mount.path(), inVolume.substring(sub.length() + 1)))
+    return pathInVolume.startsWith(sub + "/")
+        ? Optional.of(joinPath(mount.path(), pathInVolume.substring(sub.length() + 1)))
         : Optional.empty();
   }
 
@@ -108,7 +109,7 @@ public record ContainerFiles(
 
   /** Returns whether a path is under a mount whose content is unknown. */
   public boolean mayHold(String path) {
-    for (Mount mount : unknown) {
+    for (Mount mount : unknownMounts) {
       if (path.equals(mount.path()) || path.startsWith(mount.path() + "/")) {
         return true;
       }
@@ -135,7 +136,7 @@ public record ContainerFiles(
         readVolumeSource("Secret", source.at("secret"), "name");
       }
       if (volume.at("csi") != null) {
-        files.unknown.add(mount);
+        files.unknownMounts.add(mount);
       }
     }
 
@@ -145,7 +146,7 @@ public record ContainerFiles(
       }
       Optional<K8sObject> object = objects.find(kind, pod.namespace(), map.textAt(nameField));
       if (object.isEmpty()) {
-        files.unknown.add(mount);
+        files.unknownMounts.add(mount);
         return;
       }
       Map<String, ConfigKey> keys = ConfigKey.of(object.get());
@@ -167,17 +168,17 @@ public record ContainerFiles(
       }
     }
 
-    private void addFile(String inVolume, ConfigKey held) {
-      Optional<String> path = files.toContainerPath(mount, subPath, inVolume);
-      Optional<LocatedText> text = objects.text(held);
+    private void addFile(String pathInVolume, ConfigKey configKey) {
+      Optional<String> path = files.toContainerPath(mount, subPath, pathInVolume);
+      Optional<LocatedText> text = objects.text(configKey);
       boolean isPartial =
           text.filter(each -> each.text().valueIfKnown().isEmpty()).isPresent();
-      if (isPartial && WrittenText.isUnknown(held.text().orElseThrow())) {
-        files.unknown.add(mount);
+      if (isPartial && WrittenText.isUnknown(configKey.text().orElseThrow())) {
+        files.unknownMounts.add(mount);
         return;
       }
       if (path.isPresent() && text.isEmpty()) {
-        files.texts.put(path.get(), LocatedText.of(ShellText.unknown(), held::placeOfLine));
+        files.texts.put(path.get(), LocatedText.of(ShellText.unknown(), configKey::placeOfLine));
       }
       if (path.isPresent() && text.isPresent()) {
         files.texts.put(path.get(), text.get());
@@ -185,12 +186,12 @@ public record ContainerFiles(
             path.get(),
             new ConfigFile(
                 path.get(),
-                held.object(),
-                held.key(),
-                held.keyPlace(),
+                configKey.object(),
+                configKey.key(),
+                configKey.keyPlace(),
                 text.get(),
                 mount,
-                objects.properties(held)));
+                objects.properties(configKey)));
       }
     }
   }

@@ -63,7 +63,7 @@ public record ContainerScript(String text, ScriptRun run) {
    * hooks, {@code sh -c} scripts and mounted scripts.
    */
   public static List<Command> findCommandsContaining(
-      ManifestSet set, Workload workload, String... words) {
+      ManifestSet set, Workload workload, String... substrings) {
     List<Command> calls = new ArrayList<>();
     Set<String> mounted = new HashSet<>();
     for (Container container : workload.allContainers()) {
@@ -73,9 +73,9 @@ public record ContainerScript(String text, ScriptRun run) {
         Command whole = Command.ofContainer(
             line.stream().map(word -> ShellText.of(word.text())).toList(),
             line.isEmpty() ? container.place() : line.get(0).place());
-        if (containsAll(whole.text(), words)) {
+        if (containsAll(whole.text(), substrings)) {
           of(container, line)
-              .ifPresentOrElse(script -> add(script, words, calls), () -> calls.add(whole));
+              .ifPresentOrElse(script -> add(script, substrings, calls), () -> calls.add(whole));
         }
       }
       for (Container.Mount mount : container.mounts()) {
@@ -86,22 +86,22 @@ public record ContainerScript(String text, ScriptRun run) {
             .flatMap(name -> set.find("ConfigMap", workload.object().namespace(), name))
             .map(object -> object.node().scalarsAt("data"))
             .ifPresent(texts -> texts.stream()
-                .filter(text -> containsAll(text.text(), words))
-                .forEach(text -> add(ofFile(container, text), words, calls)));
+                .filter(text -> containsAll(text.text(), substrings))
+                .forEach(text -> add(ofFile(container, text), substrings, calls)));
       }
     }
     return calls;
   }
 
-  private static void add(ContainerScript script, String[] words, List<Command> calls) {
+  private static void add(ContainerScript script, String[] substrings, List<Command> calls) {
     script.run().commands().stream()
-        .filter(command -> containsAll(command.text(), words))
+        .filter(command -> containsAll(command.text(), substrings))
         .forEach(calls::add);
   }
 
   /** Returns whether a text contains all the given strings. */
-  public static boolean containsAll(String text, String... words) {
-    return Stream.of(words).allMatch(text::contains);
+  public static boolean containsAll(String text, String... substrings) {
+    return Stream.of(substrings).allMatch(text::contains);
   }
 
   /** Simulates a script file that a container mounts. */

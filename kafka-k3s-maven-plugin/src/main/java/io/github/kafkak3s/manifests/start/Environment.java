@@ -54,12 +54,12 @@ public final class Environment {
   }
 
   /** Returns a copy with additional variables, which override variables of the same name. */
-  Environment with(Map<String, Variable> more) {
-    if (more.isEmpty()) {
+  Environment with(Map<String, Variable> additions) {
+    if (additions.isEmpty()) {
       return this;
     }
     Map<String, Variable> all = new LinkedHashMap<>(variables);
-    all.putAll(more);
+    all.putAll(additions);
     return new Environment(all, complete, unset);
   }
 
@@ -67,15 +67,15 @@ public final class Environment {
    * Returns a copy with only the variables that remain after a script.
    *
    * @param names the variables that remain
-   * @param gone the variables that the script has definitely unset
+   * @param unsetNames the variables that the script has definitely unset
    */
-  Environment retainOnly(Set<String> names, Set<String> gone) {
-    if (names.containsAll(variables.keySet()) && gone.isEmpty()) {
+  Environment retainOnly(Set<String> names, Set<String> unsetNames) {
+    if (names.containsAll(variables.keySet()) && unsetNames.isEmpty()) {
       return this;
     }
     Map<String, Variable> kept = new LinkedHashMap<>(variables);
     kept.keySet().retainAll(names);
-    return new Environment(kept, complete, gone);
+    return new Environment(kept, complete, unsetNames);
   }
 
   /** Returns a copy that may also contain unknown variables. */

@@ -30,8 +30,9 @@ import java.util.SortedMap;
 /** Traces a container's command through wrappers and scripts to its main process. */
 final class LaunchReader {
   private static final int MAX_DEPTH = 8;
-  private static final Set<String> SERVER = Set.of("kafka-server-start", "kafka-server-start.sh");
-  private static final Set<String> STORAGE = Set.of("kafka-storage", "kafka-storage.sh");
+  private static final Set<String> SERVER_SCRIPTS =
+      Set.of("kafka-server-start", "kafka-server-start.sh");
+  private static final Set<String> STORAGE_SCRIPTS = Set.of("kafka-storage", "kafka-storage.sh");
   private static final Set<String> ENTRYPOINTS = Set.of(
       "/etc/confluent/docker/run",
       "/etc/kafka/docker/run",
@@ -40,13 +41,14 @@ final class LaunchReader {
   private static final String BITNAMI_ENTRYPOINT = "/opt/bitnami/scripts/kafka/entrypoint.sh";
 
   /** The commands and files that return a new random UUID each time a script uses them. */
-  private static final List<String> RANDOM = List.of("uuidgen", "/proc/sys/kernel/random/uuid");
+  private static final List<String> RANDOM_UUID_SOURCES =
+      List.of("uuidgen", "/proc/sys/kernel/random/uuid");
 
   /**
    * Strings that indicate a Kafka start: Kafka's start script, its main class and the images' run
    * scripts.
    */
-  private static final List<String> STARTERS = List.of(
+  private static final List<String> KAFKA_START_MARKERS = List.of(
       "kafka-server-start",
       "kafka.Kafka",
       "/etc/confluent/docker/run",
@@ -54,12 +56,12 @@ final class LaunchReader {
       "/opt/bitnami/scripts/kafka/run.sh");
 
   /** Short-lived programs that start scripts commonly run before Kafka. */
-  private static final Set<String> BRIEF = Set.of("""
+  private static final Set<String> SHORT_LIVED_PROGRAMS = Set.of("""
       chgrp chmod chown cp kafka-storage kafka-storage.sh ln mkdir mv rm touch \
       """.split(" "));
 
   /** Programs that never write a properties file. */
-  private static final Set<String> IDLE = Set.of("""
+  private static final Set<String> NON_CONFIGURING_PROGRAMS = Set.of("""
       chgrp chmod chown id kafka-storage kafka-storage.sh ls mkdir rm sleep \
       """.split(" "));
 
@@ -160,8 +162,8 @@ final class LaunchReader {
     environment = environment.with(set);
   }
 
-  private ProcessLaunch unresolvedLaunch(LocatedWord program, String what) {
-    unresolved.add(new Unresolved(program.place(), what));
+  private ProcessLaunch unresolvedLaunch(LocatedWord program, String description) {
+    unresolved.add(new Unresolved(program.place(), description));
     return buildLaunch(Kind.UNKNOWN, program, List.of());
   }
 
@@ -179,11 +181,11 @@ final class LaunchReader {
     if (name.isEmpty()) {
       return unresolvedLaunch(first, "the command: its program is only known in the running pod");
     }
-    if (STORAGE.contains(name)) {
+    if (STORAGE_SCRIPTS.contains(name)) {
       recordStorageCall(first, rest, List.of(), Set.of());
       return buildLaunch(Kind.OTHER, first, rest);
     }
-    if (SERVER.contains(name)) {
+    if (SERVER_SCRIPTS.contains(name)) {
       return buildLaunch(Kind.SERVER, first, rest);
     }
     if (name.equals("kafka.Kafka")) {
@@ -203,7 +205,7 @@ final class LaunchReader {
       return buildLaunch(Kind.ENTRYPOINT, first, rest);
     }
     if (invocation.shell().isPresent()) {
-      return shell(invocation, line, scalars, depth);
+      return traceShell(invocation, line, scalars, depth);
     }
     LocatedText script = files.get(path);
     if (script != null) {
@@ -260,7 +262,7 @@ final class LaunchReader {
     environment = environment.retainOnly(left, invocation.unset()).with(more);
   }
 
-  private ProcessLaunch shell(
+  private ProcessLaunch traceShell(
       Invocation invocation, List<LocatedWord> line, Map<String, YamlScalar> scalars, int depth) {
     int at = invocation.scriptIndex();
     if (at >= line.size()) {
@@ -292,19 +294,19 @@ final class LaunchReader {
       List<LocatedWord> arguments,
       int depth) {
     scripts.add(script);
-    for (String source : RANDOM) {
+    for (String source : RANDOM_UUID_SOURCES) {
       makesIds |= script.text().renderWithPlaceholder("").contains(source);
     }
     ScriptRun run = shell.run(script, flags, texts(arguments), buildScriptInput());
     for (ScriptRun.Issue gap : run.unresolved()) {
-      unresolved.add(new Unresolved(gap.place(), gap.what()));
+      unresolved.add(new Unresolved(gap.place(), gap.description()));
     }
     Optional<ScriptRun.Start> start = run.start();
     SortedMap<String, LocatedText> made = start.isPresent() ? start.get().files() : run.files();
-    writesNothing &= run.isUnderstood();
+    writesNothing &= run.isFullyAnalyzed();
     for (Command command : run.commands()) {
       recordIfStorageCommand(command, made.keySet());
-      writesNothing &= IDLE.contains(command.name());
+      writesNothing &= NON_CONFIGURING_PROGRAMS.contains(command.name());
     }
     files.putAll(made);
     written.putAll(made);
@@ -315,12 +317,12 @@ final class LaunchReader {
     }
     environment = environment.with(findChangedVariables(
         start.isPresent() ? start.get().environment() : run.environment(), script));
-    if (run.mayHaveSetMore() || run.end() == ScriptRun.End.UNKNOWN) {
+    if (run.mayHaveUnknownVariables() || run.end() == ScriptRun.End.UNKNOWN) {
       environment = environment.asIncomplete();
     }
     runs.add(run);
     if (run.starts().isEmpty()) {
-      boolean isFollowed = run.isUnderstood() && run.end() != ScriptRun.End.UNKNOWN;
+      boolean isFollowed = run.isFullyAnalyzed() && run.end() != ScriptRun.End.UNKNOWN;
       return buildLaunch(
           isFollowed && !endsBeforeKafka(script, run) ? Kind.OTHER : Kind.UNKNOWN,
           program,
@@ -379,7 +381,7 @@ final class LaunchReader {
     }
     boolean isBrief = run.end() == ScriptRun.End.DONE;
     for (Command command : run.commands()) {
-      isBrief &= BRIEF.contains(command.name());
+      isBrief &= SHORT_LIVED_PROGRAMS.contains(command.name());
     }
     return isBrief || run.end() == ScriptRun.End.FAILS;
   }
@@ -397,7 +399,7 @@ final class LaunchReader {
   }
 
   private static boolean mentionsKafkaStartCommand(String text) {
-    for (String starter : STARTERS) {
+    for (String starter : KAFKA_START_MARKERS) {
       if (text.contains(starter)) {
         return true;
       }
@@ -430,13 +432,13 @@ final class LaunchReader {
         : ShellText.unknown();
   }
 
-  private void recordIfStorageCommand(Command command, Set<String> made) {
-    if (STORAGE.contains(command.name())) {
+  private void recordIfStorageCommand(Command command, Set<String> writtenPaths) {
+    if (STORAGE_SCRIPTS.contains(command.name())) {
       List<LocatedWord> words = locatedWordsOf(command);
-      List<String> unwritten = command.unseen().stream()
-          .filter(path -> made.contains(path) && container.mountOf(path).isEmpty())
+      List<String> unwritten = command.unknownPaths().stream()
+          .filter(path -> writtenPaths.contains(path) && container.mountOf(path).isEmpty())
           .toList();
-      recordStorageCall(words.get(0), words.subList(1, words.size()), unwritten, made);
+      recordStorageCall(words.get(0), words.subList(1, words.size()), unwritten, writtenPaths);
     }
   }
 
@@ -452,7 +454,10 @@ final class LaunchReader {
   }
 
   private void recordStorageCall(
-      LocatedWord program, List<LocatedWord> words, List<String> unwritten, Set<String> made) {
+      LocatedWord program,
+      List<LocatedWord> words,
+      List<String> filesWrittenLater,
+      Set<String> writtenPaths) {
     if (words.isEmpty()) {
       return;
     }
@@ -461,13 +466,13 @@ final class LaunchReader {
       FormatCall call = new FormatCall(
           program,
           List.copyOf(words.subList(1, words.size())),
-          List.copyOf(unwritten),
+          List.copyOf(filesWrittenLater),
           container,
           Optional.empty());
       Optional<String> missing =
-          call.config().filter(path -> !made.contains(path)).filter(this::isMissing);
-      formats.add(
-          new FormatCall(call.program(), call.arguments(), call.unwritten(), container, missing));
+          call.config().filter(path -> !writtenPaths.contains(path)).filter(this::isMissing);
+      formats.add(new FormatCall(
+          call.program(), call.arguments(), call.filesWrittenLater(), container, missing));
     } else if (verb.equals("random-uuid")) {
       makesIds = true;
     }

@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param configs the files mounted from ConfigMaps and Secrets
  * @param written the files written by the scripts, by path
  * @param formats the {@code kafka-storage format} commands that run before the process
- * @param makesIds whether a script generates a random ID, for example with {@code kafka-storage
- *     random-uuid}
+ * @param generatesRandomId whether a script generates a random ID, for example with
+ *     {@code kafka-storage random-uuid}
  * @param scripts the scripts that were analyzed
  * @param runs the result of each script, in the order of {@code scripts}
  * @param unresolved the constructs that could not be analyzed
@@ -33,7 +33,7 @@ public record ProcessLaunch(
     List<ConfigFile> configs,
     Map<String, LocatedText> written,
     List<FormatCall> formats,
-    boolean makesIds,
+    boolean generatesRandomId,
     List<LocatedText> scripts,
     List<ScriptRun> runs,
     List<Unresolved> unresolved) {
@@ -54,18 +54,18 @@ public record ProcessLaunch(
    *
    * @param program the tool, with the location of the invocation
    * @param arguments the arguments after {@code format}
-   * @param unwritten the files that are passed as arguments but do not exist yet, because the
-   *     script writes them only later
+   * @param filesWrittenLater the files that are passed as arguments but do not exist yet, because
+   *     the script writes them only later
    * @param container the container that runs the command
-   * @param missing the path of the properties file passed to the command, if that file definitely
-   *     does not exist
+   * @param missingConfigFile the path of the properties file passed to the command, if that file
+   *     definitely does not exist
    */
   public record FormatCall(
       LocatedWord program,
       List<LocatedWord> arguments,
-      List<String> unwritten,
+      List<String> filesWrittenLater,
       Container container,
-      Optional<String> missing) {
+      Optional<String> missingConfigFile) {
     /** Returns the path given with {@code --config}, if known. */
     public Optional<String> config() {
       return value("--config", "-c").flatMap(LocatedWord::valueIfKnown);

@@ -31,7 +31,8 @@ public record ResolvedPod(
     ProcessLaunch main,
     List<Unresolved> unresolved) {
 
-  private static final String PLAIN = "kafka-.*|ch(grp|mod|own)|cp|id|ls|mkdir|mv|rm|sleep";
+  private static final String NON_TRANSFORMING_PROGRAMS =
+      "kafka-.*|ch(grp|mod|own)|cp|id|ls|mkdir|mv|rm|sleep";
 
   public String podName() {
     return pod.workload().podName(pod.index());
@@ -117,8 +118,9 @@ public record ResolvedPod(
     boolean isUnseen =
         main.kind() == ProcessLaunch.Kind.SERVER && propertiesFileInUse().isEmpty();
     for (ProcessLaunch launch : launches) {
-      boolean mayWrite = launch.runs().stream().anyMatch(ScriptRun::mayHaveSetMore)
-          || commands(launch).stream().anyMatch(each -> !each.name().matches(PLAIN));
+      boolean mayWrite = launch.runs().stream().anyMatch(ScriptRun::mayHaveUnknownVariables)
+          || commands(launch).stream()
+              .anyMatch(each -> !each.name().matches(NON_TRANSFORMING_PROGRAMS));
       for (ConfigFile other : launch.configs()) {
         if (other.identity().equals(file.identity())
             && (isUnseen && mayWrite || isMentionedInScripts(other.path(), launch.scripts()))) {

@@ -22,7 +22,7 @@ import java.util.Set;
 /** Traces the containers of a pod, in startup order, up to the start of Kafka. */
 public final class StartReader {
   /** Programs in init containers that do not change the content of any file. */
-  private static final Set<String> HARMLESS = Set.of("""
+  private static final Set<String> CONTENT_PRESERVING_PROGRAMS = Set.of("""
       chown chmod chgrp mkdir rm sleep sysctl echo true nc ls nslookup kafka-storage \
       kafka-storage.sh \
       """.split(" "));
@@ -76,14 +76,14 @@ public final class StartReader {
     List<ProcessLaunch> inits = new ArrayList<>();
     Volumes volumes = new Volumes(new HashMap<>(), new IdentityHashMap<>(), new HashSet<>());
     for (Container init : pod.workload().initContainers()) {
-      inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).traceContainer());
+      inits.add(traceContainer(pod, init, volumes, new ArrayList<>()).launch());
     }
     List<ResolvedPod> servers = new ArrayList<>();
     List<ResolvedPod> likely = new ArrayList<>();
     for (Container container : candidates) {
       List<Unresolved> unresolved = new ArrayList<>();
-      Launched main = traceContainer(pod, container, volumes, unresolved);
-      ProcessLaunch launch = main.traceContainer();
+      TracedContainer main = traceContainer(pod, container, volumes, unresolved);
+      ProcessLaunch launch = main.launch();
       // Check what the container actually runs, because a sidecar may use the Kafka image only for
       // its CLI tools.
       boolean isKafka = isKafka(container, launch);
@@ -106,7 +106,7 @@ public final class StartReader {
     return servers.isEmpty() ? likely.subList(0, Math.min(1, likely.size())) : servers;
   }
 
-  private record Launched(ContainerFiles files, ProcessLaunch traceContainer) {}
+  private record TracedContainer(ContainerFiles files, ProcessLaunch launch) {}
 
   /**
    * The changes that earlier containers made to the pod's volumes.
@@ -132,7 +132,8 @@ public final class StartReader {
         }
       }
       boolean isHarmless = launch.isFullyAnalyzed()
-          && (!launch.scripts().isEmpty() || HARMLESS.contains(launch.program().program()));
+          && (!launch.scripts().isEmpty()
+              || CONTENT_PRESERVING_PROGRAMS.contains(launch.program().program()));
       if (!isHarmless) {
         for (Container.Mount mount : container.mounts()) {
           if (!mount.readOnly()) {
@@ -143,13 +144,13 @@ public final class StartReader {
     }
   }
 
-  private Launched traceContainer(
+  private TracedContainer traceContainer(
       PodIdentity pod, Container container, Volumes volumes, List<Unresolved> unresolved) {
     Environment environment = EnvironmentReader.read(pod, podIp, container, objects, unresolved);
     ContainerFiles files = ContainerFiles.of(pod, container, environment, objects, volumes);
     ProcessLaunch launch = LaunchReader.read(shell, pod, container, files, environment);
     volumes.add(container, launch);
-    return new Launched(files, launch);
+    return new TracedContainer(files, launch);
   }
 
   private static boolean isKafka(Container container, ProcessLaunch launch) {
@@ -161,13 +162,13 @@ public final class StartReader {
                 && !BrokerDetector.namesOtherProgram(container.image());
       case UNKNOWN ->
         hasNodeVariables(container)
-            || isImageOfKafka(container.image()) && !BrokerDetector.usesTools(launch)
+            || isKafkaImage(container.image()) && !BrokerDetector.usesTools(launch)
             || mentionsKafka(launch) && !BrokerDetector.namesOtherProgram(container.image());
       // The main process is not Kafka, but it may be a launcher, such as a Python script, that
       // starts Kafka.
       case OTHER ->
         launch.scripts().isEmpty()
-            && isImageOfKafka(container.image())
+            && isKafkaImage(container.image())
             && hasNodeVariables(container);
     };
   }
@@ -179,10 +180,10 @@ public final class StartReader {
   }
 
   private static boolean isNamedKafka(Container container) {
-    return hasNodeVariables(container) || isImageOfKafka(container.image());
+    return hasNodeVariables(container) || isKafkaImage(container.image());
   }
 
-  private static boolean isImageOfKafka(ImageRef image) {
+  private static boolean isKafkaImage(ImageRef image) {
     return image.kafkaImageFamily().isKnown()
         || image.repository().equals("kafka")
         || image.repository().endsWith("/kafka");

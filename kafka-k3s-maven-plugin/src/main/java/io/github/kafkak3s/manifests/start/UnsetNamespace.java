@@ -16,10 +16,10 @@ public final class UnsetNamespace {
    * The placeholder used if no host name contains a namespace. Real namespaces are never upper
    * case.
    */
-  private static final String ANY = "NAMESPACE";
+  private static final String NAMESPACE_PLACEHOLDER = "NAMESPACE";
 
-  private static final String DOMAIN = ".svc";
-  private static final String BEFORE_DOMAIN = ".\0" + DOMAIN;
+  private static final String SVC_SUFFIX = ".svc";
+  private static final String UNKNOWN_NAMESPACE_SUFFIX = ".\0" + SVC_SUFFIX;
 
   private final Collection<String> texts;
   private String name;
@@ -37,7 +37,8 @@ public final class UnsetNamespace {
    * Returns the namespace used in the bundle's host names, or empty unless there is exactly one.
    */
   public Optional<String> namespaceInHostNames() {
-    return Optional.of(name()).filter(found -> !found.isEmpty() && !found.equals(ANY));
+    return Optional.of(name())
+        .filter(found -> !found.isEmpty() && !found.equals(NAMESPACE_PLACEHOLDER));
   }
 
   /**
@@ -51,13 +52,13 @@ public final class UnsetNamespace {
   /** Substitutes the namespace for the unknown namespace part of each pod host name in a text. */
   public ShellText fillInNamespace(ShellText text) {
     String raw = text.raw();
-    int at = raw.indexOf(BEFORE_DOMAIN);
+    int at = raw.indexOf(UNKNOWN_NAMESPACE_SUFFIX);
     if (at < 0 || name().isEmpty()) {
       return text;
     }
     StringBuilder named = new StringBuilder();
     int from = 0;
-    for (; at >= 0; at = raw.indexOf(BEFORE_DOMAIN, at + 1)) {
+    for (; at >= 0; at = raw.indexOf(UNKNOWN_NAMESPACE_SUFFIX, at + 1)) {
       if (isPodAndService(raw, at)) {
         named.append(raw, from, at + 1).append(name());
         from = at + 2;
@@ -67,14 +68,14 @@ public final class UnsetNamespace {
   }
 
   /**
-   * Returns the namespace used in the bundle's host names. Returns {@link #ANY} if no host name
-   * contains a namespace, and an empty string if they use several.
+   * Returns the namespace used in the bundle's host names. Returns {@link #NAMESPACE_PLACEHOLDER}
+   * if no host name contains a namespace, and an empty string if they use several.
    */
   private String name() {
     if (name == null) {
       Set<String> written = new HashSet<>();
       for (String text : texts) {
-        for (int at = text.indexOf(DOMAIN); at >= 0; at = text.indexOf(DOMAIN, at + 1)) {
+        for (int at = text.indexOf(SVC_SUFFIX); at >= 0; at = text.indexOf(SVC_SUFFIX, at + 1)) {
           int start = at;
           while (start > 0 && isDnsLabelCharacter(text.charAt(start - 1))) {
             start--;
@@ -84,7 +85,9 @@ public final class UnsetNamespace {
           }
         }
       }
-      name = written.isEmpty() ? ANY : written.size() == 1 ? written.iterator().next() : "";
+      name = written.isEmpty()
+          ? NAMESPACE_PLACEHOLDER
+          : written.size() == 1 ? written.iterator().next() : "";
     }
     return name;
   }

@@ -19,13 +19,13 @@ public record BaseCommit(Map<String, String> environment) {
    * The CI environment variables that hold the base commit. They take precedence over variables
    * that hold a branch.
    */
-  private static final List<String> COMMITS = List.of(
+  private static final List<String> BASE_COMMIT_VARIABLES = List.of(
       // GitLab sets the first variable in merged results pipelines, and the second variable in
       // other merge request pipelines.
       "CI_MERGE_REQUEST_TARGET_BRANCH_SHA", "CI_MERGE_REQUEST_DIFF_BASE_SHA");
 
   /** Variables that hold the target branch of a pull request. */
-  private static final List<String> TARGETS = List.of(
+  private static final List<String> TARGET_BRANCH_VARIABLES = List.of(
       "GITHUB_BASE_REF", // Set by GitHub Actions, Gitea and Forgejo.
       "CHANGE_TARGET", // Set by Jenkins.
       "BITBUCKET_PR_DESTINATION_BRANCH",
@@ -62,8 +62,8 @@ public record BaseCommit(Map<String, String> environment) {
    * provide it.
    */
   public Optional<String> find() {
-    return firstEnvironmentValue(COMMITS)
-        .or(() -> firstEnvironmentValue(TARGETS).map(BaseCommit::remoteBranchName))
+    return firstEnvironmentValue(BASE_COMMIT_VARIABLES)
+        .or(() -> firstEnvironmentValue(TARGET_BRANCH_VARIABLES).map(BaseCommit::remoteBranchName))
         .or(this::findDroneBase)
         .or(this::findGitHubBase)
         .or(() ->

@@ -28,32 +28,32 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
       Pattern.compile("@@ -\\d+(?:,(\\d+))? \\+\\d+(?:,(\\d+))? @@.*");
   private static final String OLD_NAME = "--- ";
   private static final String NEW_NAME = "+++ ";
-  private static final String NONE = "/dev/null";
+  private static final String DEV_NULL = "/dev/null";
 
   /** Matches the fix that Git suggests when the repository belongs to another user. */
-  private static final Pattern OWNER =
+  private static final Pattern SAFE_DIRECTORY_HINT =
       Pattern.compile("git config --global --add safe\\.directory .+");
 
   /**
    * Runs Git to find the changed files.
    *
    * @param revision a commit or branch
-   * @param history CI-specific advice for fetching the history; if empty, a {@code git fetch}
+   * @param historyAdvice CI-specific advice for fetching the history; if empty, a {@code git fetch}
    *     command is suggested
    */
-  public static ChangedFiles of(Path directory, String revision, String history) {
-    return of(new Git(directory), revision, history);
+  public static ChangedFiles of(Path directory, String revision, String historyAdvice) {
+    return of(new Git(directory), revision, historyAdvice);
   }
 
-  static ChangedFiles of(Git git, String revision, String history) {
+  static ChangedFiles of(Git git, String revision, String historyAdvice) {
     try {
       Git.Result repository = git.run("rev-parse", "--is-shallow-repository");
       if (repository.text().isEmpty()) {
         return failedComparison(describeGitError(repository.errors()));
       }
-      String fetch = history.isEmpty()
+      String fetch = historyAdvice.isEmpty()
           ? fetchAdvice(revision, repository.text().get().strip().equals("true"))
-          : history;
+          : historyAdvice;
       Optional<String> commit = revision.startsWith("-")
           ? Optional.empty()
           : git.runForOutput("rev-parse", "--verify", "--quiet", revision + "^{commit}");
@@ -81,7 +81,7 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
   }
 
   private static String describeGitError(String errors) {
-    Matcher owner = OWNER.matcher(errors);
+    Matcher owner = SAFE_DIRECTORY_HINT.matcher(errors);
     if (owner.find()) {
       return "the files belong to another user, so Git refuses them. Run in this job, before Maven: "
           + owner.group();
@@ -126,9 +126,9 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
   }
 
   /** Extracts the old content of each file from a full-context diff. */
-  static Map<String, Optional<String>> parse(String difference) {
+  static Map<String, Optional<String>> parse(String diff) {
     Map<String, Optional<String>> before = new TreeMap<>();
-    Iterator<String> lines = List.of(difference.split("\n", -1)).iterator();
+    Iterator<String> lines = List.of(diff.split("\n", -1)).iterator();
     String old = "";
     String file = "";
     while (lines.hasNext()) {
@@ -137,8 +137,8 @@ public record ChangedFiles(Map<String, Optional<String>> before, String problem)
       if (line.startsWith(OLD_NAME)) {
         old = line.substring(OLD_NAME.length());
       } else if (line.startsWith(NEW_NAME)) {
-        file = (old.equals(NONE) ? line.substring(NEW_NAME.length()) : old).substring(2);
-        before.put(file, old.equals(NONE) ? Optional.empty() : Optional.of(""));
+        file = (old.equals(DEV_NULL) ? line.substring(NEW_NAME.length()) : old).substring(2);
+        before.put(file, old.equals(DEV_NULL) ? Optional.empty() : Optional.of(""));
       } else if (hunk.matches()) {
         String text = readOldText(
             lines, parseHunkLineCount(hunk.group(1)), parseHunkLineCount(hunk.group(2)));

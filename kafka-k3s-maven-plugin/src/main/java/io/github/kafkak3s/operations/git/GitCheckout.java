@@ -36,9 +36,9 @@ public record GitCheckout(String prefix, String url, String branch) {
   /**
    * Queries Git for the repository that contains a directory.
    *
-   * @param otherwise the URL to use if there is no repository or no remote
+   * @param fallbackUrl the URL to use if there is no repository or no remote
    */
-  public static GitCheckout of(Path directory, String otherwise) {
+  public static GitCheckout of(Path directory, String fallbackUrl) {
     Git git = new Git(directory);
     Optional<String> current = git.runForOutput("symbolic-ref", "--short", "-q", "HEAD");
     String remote = current
@@ -55,7 +55,7 @@ public record GitCheckout(String prefix, String url, String branch) {
         git.runForOutput("rev-parse", "--show-prefix").orElse(""),
         git.runForOutput("config", "remote." + remote + ".url")
             .flatMap(GitCheckout::withoutCredentials)
-            .orElse(otherwise),
+            .orElse(fallbackUrl),
         branch.orElse("main"));
   }
 

@@ -34,7 +34,7 @@ public final class ClusterImport {
    * The cap on a pool's replica count in trial compilations. The import compiles kafka.yaml once
    * per imported value to detect defaults, and no default changes above this size.
    */
-  private static final int MAX_TRIED_REPLICAS = 32;
+  private static final int MAX_TRIAL_REPLICAS = 32;
 
   /**
    * Matches the JSON pointers of the optional fields in kafka.yaml. Each Kafka setting and each
@@ -47,17 +47,18 @@ public final class ClusterImport {
       + String.join("|", PodFields.NAMES) + ")");
 
   /** Matches the Kafka settings that are related to {@code tls} and {@code authentication}. */
-  private static final String SECURITY = "(authorizer|listener\\.name|sasl|ssl)\\..*";
+  private static final String SECURITY_SETTINGS = "(authorizer|listener\\.name|sasl|ssl)\\..*";
 
-  private static final String TRANSLATED = "authorizer\\.class\\.name|(listener\\.name\\.[^.]+\\.)?"
-      + "(ssl\\.((keystore|key|truststore)\\..*|client\\.auth|endpoint\\.identification\\.algorithm)"
-      + "|sasl\\.(enabled\\.mechanisms|mechanism\\..*))";
+  private static final String TRANSLATED_SETTINGS =
+      "authorizer\\.class\\.name|(listener\\.name\\.[^.]+\\.)?"
+          + "(ssl\\.((keystore|key|truststore)\\..*|client\\.auth|endpoint\\.identification\\.algorithm)"
+          + "|sasl\\.(enabled\\.mechanisms|mechanism\\..*))";
 
   /**
    * The kafka.yaml fields that can have hundreds of entries. The import keeps their values without
    * checking whether they equal the defaults.
    */
-  private static final Set<String> DECLARED = Set.of("topics", "users");
+  private static final Set<String> BULK_FIELDS = Set.of("topics", "users");
 
   private final Function<String, List<Finding>> check;
   private final Function<String, Optional<ManifestModel>> compiler;
@@ -65,12 +66,12 @@ public final class ClusterImport {
   /**
    * Creates an importer.
    *
-   * @param check returns the compiler and lint findings for a kafka.yaml text
+   * @param linter returns the compiler and lint findings for a kafka.yaml text
    * @param compiler compiles a kafka.yaml text, or returns empty if it does not compile
    */
   public ClusterImport(
-      Function<String, List<Finding>> check, Function<String, Optional<ManifestModel>> compiler) {
-    this.check = check;
+      Function<String, List<Finding>> linter, Function<String, Optional<ManifestModel>> compiler) {
+    this.check = linter;
     this.compiler = compiler;
   }
 
@@ -86,7 +87,7 @@ public final class ClusterImport {
       if (path.get(path.size() - 1).equals("replicas")
           && draft.valueAt(path) instanceof Integer pods) {
         replicas.put(path, pods);
-        draft.put(Math.min(pods, MAX_TRIED_REPLICAS), path);
+        draft.put(Math.min(pods, MAX_TRIAL_REPLICAS), path);
       }
     }
     Set<String> replacedOptions = new TreeSet<>();
@@ -161,8 +162,8 @@ public final class ClusterImport {
    * Chooses which of two findings for the same field to report. Prefers a finding about a plaintext
    * secret, so that the secret is not copied into the generated comment.
    */
-  private static Finding moreImportantFinding(Finding one, Finding other) {
-    return other.rule().equals(InputRules.PLAIN_SECRET) ? other : one;
+  private static Finding moreImportantFinding(Finding first, Finding second) {
+    return second.rule().equals(InputRules.PLAIN_SECRET) ? second : first;
   }
 
   private static void replaceWithComment(
@@ -172,9 +173,9 @@ public final class ClusterImport {
     draft.remove(path);
     boolean isInOAuth = name.contains("oauthbearer")
         && draft.valueAt(List.of(KafkaYamlComposer.SPEC, "oauth")) != null;
-    boolean isReplaced =
-        finding.rule().equals(InputRules.OWNED_OPTION) && (!name.matches(SECURITY) || isInOAuth);
-    if (isReplaced || name.matches(TRANSLATED)) {
+    boolean isReplaced = finding.rule().equals(InputRules.OWNED_OPTION)
+        && (!name.matches(SECURITY_SETTINGS) || isInOAuth);
+    if (isReplaced || name.matches(TRANSLATED_SETTINGS)) {
       replacedOptions.add(name);
       return;
     }
@@ -198,13 +199,13 @@ public final class ClusterImport {
   }
 
   /** Returns a draft without the values whose removal does not change the compiled cluster. */
-  private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft, ManifestModel whole) {
+  private KafkaYamlDraft removeDefaults(KafkaYamlDraft draft, ManifestModel fullModel) {
     KafkaYamlDraft shortest = draft;
     for (List<String> path : draft.leafPaths()) {
-      if (path.get(0).equals(KafkaYamlComposer.SPEC) && !DECLARED.contains(path.get(1))) {
+      if (path.get(0).equals(KafkaYamlComposer.SPEC) && !BULK_FIELDS.contains(path.get(1))) {
         KafkaYamlDraft shorter = shortest.without(path);
         Optional<ManifestModel> other = compiler.apply(shorter.toYaml());
-        if (other.isPresent() && isSame(whole, other.get(), path)) {
+        if (other.isPresent() && isSame(fullModel, other.get(), path)) {
           shortest = shorter;
         }
       }
@@ -216,15 +217,15 @@ public final class ClusterImport {
    * Returns whether two bundles are equivalent, ignoring whether the value at {@code path} is
    * explicit or a default.
    */
-  private static boolean isSame(ManifestModel one, ManifestModel other, List<String> path) {
+  private static boolean isSame(ManifestModel first, ManifestModel second, List<String> path) {
     if (!path.contains(KafkaYamlComposer.CONFIG)) {
-      return one.set().texts().equals(other.set().texts());
+      return first.set().texts().equals(second.set().texts());
     }
     // Compare cluster-wide settings on brokers only, because controllers ignore most of them.
     boolean isForAll = path.get(1).equals(KafkaYamlComposer.CONFIG);
     Predicate<KafkaNode> counts = node -> !isForAll || node.isBroker();
-    List<KafkaNode> nodes = one.firstNodes().stream().filter(counts).toList();
-    List<KafkaNode> others = other.firstNodes().stream().filter(counts).toList();
+    List<KafkaNode> nodes = first.firstNodes().stream().filter(counts).toList();
+    List<KafkaNode> others = second.firstNodes().stream().filter(counts).toList();
     boolean isSame = nodes.size() == others.size();
     for (int i = 0; i < nodes.size() && isSame; i++) {
       isSame = effectiveSettings(nodes.get(i), others.get(i))

@@ -25,7 +25,7 @@ final class CreatedTopics {
    * The variable that wurstmeister/kafka and similar images use to create topics. It holds
    * comma-separated {@code name:partitions:replicas[:cleanup.policy]} entries.
    */
-  static final String VARIABLE = "KAFKA_CREATE_TOPICS";
+  static final String CREATE_TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS";
 
   /**
    * Matches a {@code kafka-topics} option with its value, or an argument that could not be
@@ -43,7 +43,7 @@ final class CreatedTopics {
    * The {@code kafka-topics} options that select the cluster or name the topic, as opposed to
    * options that configure the topic.
    */
-  private static final Set<String> ADDRESSING =
+  private static final Set<String> SELECTOR_OPTIONS =
       Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
 
   private final Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
@@ -65,7 +65,8 @@ final class CreatedTopics {
       }
     }
     for (KafkaNode node : cluster.nodes()) {
-      for (String topic : node.environment().text(VARIABLE).orElse("").split("[,\\s]+", -1)) {
+      for (String topic :
+          node.environment().text(CREATE_TOPICS_VARIABLE).orElse("").split("[,\\s]+", -1)) {
         created.add(topic.split(":", 4));
       }
     }
@@ -133,7 +134,7 @@ final class CreatedTopics {
     return switch (option) {
       case "--partitions" -> call.partitions().isPresent();
       case "--replication-factor" -> call.factor().isPresent();
-      default -> FLAGS.contains(option) || ADDRESSING.contains(option);
+      default -> FLAGS.contains(option) || SELECTOR_OPTIONS.contains(option);
     };
   }
 

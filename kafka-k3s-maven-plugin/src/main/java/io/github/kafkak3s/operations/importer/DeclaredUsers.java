@@ -54,7 +54,8 @@ final class DeclaredUsers {
       boolean isForClients =
           !listener.lookingAt() || listeners.stream().anyMatch(listener.group(1)::equalsIgnoreCase);
       if (option.name().endsWith(JaasSource.OPTION) && isForClients) {
-        users.addUsersFromJaas(JaasText.option(option.text().raw().replace('\0', UNKNOWN)));
+        users.addUsersFromJaas(
+            JaasText.parsePropertyValue(option.text().raw().replace('\0', UNKNOWN)));
       }
     }
     for (ConfigFile file : node.files()) {
@@ -88,7 +89,7 @@ final class DeclaredUsers {
   }
 
   private void addUsersFromJaas(Optional<JaasText> jaas) {
-    if (jaas.flatMap(JaasText::fault).isPresent()) {
+    if (jaas.flatMap(JaasText::syntaxError).isPresent()) {
       names.add(String.valueOf(UNKNOWN));
     }
     for (Section section : jaas.map(JaasText::sections).orElse(List.of())) {

@@ -79,9 +79,9 @@ public record ForeignCluster(
     }
   }
 
-  public ForeignCluster withLocation(String other) {
+  public ForeignCluster withLocation(String location) {
     return new ForeignCluster(
-        name, namespace, other, fields, nodes, listeners, addresses, users, topics, remarks);
+        name, namespace, location, fields, nodes, listeners, addresses, users, topics, remarks);
   }
 
   /** Returns a copy with additional comments to write at the end of kafka.yaml. */

@@ -75,11 +75,11 @@ record ForeignNode(
     }
 
     private static String describeDifferingValues(
-        String what, List<String> values, String lostDir) {
+        String fieldName, List<String> values, String lostDir) {
       List<String> different = values.stream().distinct().toList();
       return different.size() == 1
           ? ""
-          : " The volumes had different " + what + ": " + String.join(", ", different)
+          : " The volumes had different " + fieldName + ": " + String.join(", ", different)
               + (lostDir.isEmpty() ? "." : ". kafka.yaml has one for all, so " + COPY_TOPICS);
     }
 

@@ -35,10 +35,10 @@ final class KafkaYamlComposer {
    * The compiler's default listener ports without TLS. With TLS, {@code TLS_OFFSET} is added to
    * each port.
    */
-  private static final int BROKERS = 9091;
+  private static final int REPLICATION_PORT = 9091;
 
-  private static final int CLIENTS = 9092;
-  private static final int CONTROLLERS = 9093;
+  private static final int CLIENT_PORT = 9092;
+  private static final int CONTROLLER_PORT = 9093;
   private static final int TLS_OFFSET = 3;
 
   private final ForeignCluster cluster;
@@ -61,7 +61,7 @@ final class KafkaYamlComposer {
     if (cluster.namespace().isEmpty()) {
       draft.addComment("The manifests name no namespace; it is named like the cluster.", METADATA);
     }
-    fields(name -> !SECURITY.contains(name));
+    putMatchingFields(name -> !SECURITY.contains(name));
     if (cluster.reusesDisks()) {
       draft.put(false, SPEC, "bootstrap");
     } else if (cluster.hasKnownDisks()) {
@@ -75,7 +75,7 @@ final class KafkaYamlComposer {
     Map<String, List<ForeignNode>> pools = groupIntoPools();
     pools.forEach(this::putNodePool);
     putListeners();
-    fields(SECURITY::contains);
+    putMatchingFields(SECURITY::contains);
     cluster.users().forEach((name, user) -> {
       draft.putMapEvenIfEmpty(user, List.of(SPEC, "users", name));
       if (user.containsKey("reads") && List.of(name).equals(user.get("groups"))) {
@@ -91,9 +91,9 @@ final class KafkaYamlComposer {
     return draft;
   }
 
-  private void fields(Predicate<String> wanted) {
+  private void putMatchingFields(Predicate<String> filter) {
     cluster.fields().forEach((name, value) -> {
-      if (wanted.test(name)) {
+      if (filter.test(name)) {
         draft.put(value, SPEC, name);
       }
     });
@@ -256,12 +256,12 @@ final class KafkaYamlComposer {
     cluster.listeners().stream()
         .filter(listener -> listener.expose().isEmpty())
         .forEach(listener -> ports.add(listener.port()));
-    boolean isDefault = ports.isEmpty() || !isTls && ports.equals(Set.of(CLIENTS));
+    boolean isDefault = ports.isEmpty() || !isTls && ports.equals(Set.of(CLIENT_PORT));
     if (isDefault) {
-      ports.add(CLIENTS + offset);
+      ports.add(CLIENT_PORT + offset);
     }
     Set<Integer> taken = new TreeSet<>(ports);
-    taken.addAll(List.of(BROKERS + offset, CONTROLLERS + offset));
+    taken.addAll(List.of(REPLICATION_PORT + offset, CONTROLLER_PORT + offset));
     Set<String> names = new HashSet<>();
     for (ForeignListener listener : cluster.listeners()) {
       boolean isExposed = !listener.expose().isEmpty();
@@ -271,8 +271,8 @@ final class KafkaYamlComposer {
         draft.put(fields(listener, port, isTls), SPEC, LISTENERS, name);
       }
     }
-    moveInternalListener("REPLICATION", "brokers", BROKERS + offset, ports, taken);
-    moveInternalListener("CONTROLLER", "controllers", CONTROLLERS + offset, ports, taken);
+    moveInternalListener("REPLICATION", "brokers", REPLICATION_PORT + offset, ports, taken);
+    moveInternalListener("CONTROLLER", "controllers", CONTROLLER_PORT + offset, ports, taken);
   }
 
   private Map<String, Object> fields(ForeignListener listener, int port, boolean isTls) {
@@ -297,12 +297,12 @@ final class KafkaYamlComposer {
    * Reserves and returns the preferred port or, if that is taken, the first free port above the
    * compiler's default ports.
    */
-  private static int reservePort(int wanted, Set<Integer> taken) {
-    int port = wanted;
-    for (int next = CONTROLLERS + TLS_OFFSET + 1; taken.contains(port); next++) {
+  private static int reservePort(int preferredPort, Set<Integer> usedPorts) {
+    int port = preferredPort;
+    for (int next = CONTROLLER_PORT + TLS_OFFSET + 1; usedPorts.contains(port); next++) {
       port = next;
     }
-    taken.add(port);
+    usedPorts.add(port);
     return port;
   }
 
@@ -311,9 +311,13 @@ final class KafkaYamlComposer {
    * default port.
    */
   private void moveInternalListener(
-      String name, String purpose, int usual, Set<Integer> ofClients, Set<Integer> taken) {
-    if (ofClients.contains(usual)) {
-      draft.put(reservePort(usual, taken), SPEC, LISTENERS, name, "port");
+      String name,
+      String purpose,
+      int defaultPort,
+      Set<Integer> clientPorts,
+      Set<Integer> usedPorts) {
+    if (clientPorts.contains(defaultPort)) {
+      draft.put(reservePort(defaultPort, usedPorts), SPEC, LISTENERS, name, "port");
       draft.put(purpose, SPEC, LISTENERS, name, "for");
     }
   }

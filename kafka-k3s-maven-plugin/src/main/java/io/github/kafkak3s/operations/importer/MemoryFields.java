@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class MemoryFields {
   /** The variable from which Kafka's start script takes the heap options. */
-  static final String VARIABLE = "KAFKA_HEAP_OPTS";
+  static final String HEAP_VARIABLE = "KAFKA_HEAP_OPTS";
 
   private static final String REQUESTS = "requests";
   private static final String LIMITS = "limits";

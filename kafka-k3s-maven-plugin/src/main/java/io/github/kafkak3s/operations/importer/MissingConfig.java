@@ -94,7 +94,7 @@ final class MissingConfig {
   private void add(Reference reference, Place place) {
     places.add(place);
     uses.computeIfAbsent(reference.kind() + " " + reference.name(), name -> new LinkedHashSet<>())
-        .add(reference.by());
+        .add(reference.referrer());
   }
 
   /**

@@ -19,15 +19,15 @@ final class OAuthFields {
   static Map<String, Object> of(
       String issuer,
       String audience,
-      String keys,
+      String jwksUrl,
       String claim,
       BiConsumer<String, List<String>> remarks) {
-    String known = issuer.isEmpty() ? OAuth.issuerOf(keys).orElse("") : issuer;
-    if (known.isEmpty() || audience.isEmpty() || keys.isEmpty()) {
+    String known = issuer.isEmpty() ? OAuth.issuerOf(jwksUrl).orElse("") : issuer;
+    if (known.isEmpty() || audience.isEmpty() || jwksUrl.isEmpty()) {
       remarks.accept(
           "Tokens are not carried over: the manifests do not say %s. To accept them, write oauth: {issuer: %s, audience: %s}."
               .formatted(
-                  keys.isEmpty()
+                  jwksUrl.isEmpty()
                       ? "where the provider publishes its keys"
                       : known.isEmpty() ? "who issues them" : "which audience they are for",
                   known.isEmpty() ? "<iss claim>" : known,
@@ -39,7 +39,7 @@ final class OAuthFields {
     fields.put("issuer", known);
     fields.put("audience", audience);
     fields.put("usernameClaim", claim.isEmpty() ? DEFAULT_CLAIM : claim);
-    fields.put("jwksEndpointUrl", keys);
+    fields.put("jwksEndpointUrl", jwksUrl);
     return fields;
   }
 }

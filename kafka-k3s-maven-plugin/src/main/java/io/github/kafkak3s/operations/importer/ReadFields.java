@@ -33,8 +33,8 @@ final class ReadFields {
   /**
    * Returns the scalar at a path and marks it as read. Returns an empty string if there is none.
    */
-  String consumeText(YamlNode from, String... path) {
-    YamlNode value = from == null ? null : from.at(path);
+  String consumeText(YamlNode root, String... path) {
+    YamlNode value = root == null ? null : root.at(path);
     if (value instanceof YamlScalar) {
       read.add(value);
     }
@@ -44,8 +44,8 @@ final class ReadFields {
   /**
    * Returns the value at a path and marks its whole subtree as read. Returns null if there is none.
    */
-  YamlNode consume(YamlNode from, String... path) {
-    YamlNode value = from == null ? null : from.at(path);
+  YamlNode consume(YamlNode root, String... path) {
+    YamlNode value = root == null ? null : root.at(path);
     if (value != null) {
       read.add(value);
     }
@@ -59,10 +59,10 @@ final class ReadFields {
    *     of regular expressions that match keys; use {@code .*} for list items. A suffix such as
    *     {@code =Always} restricts the pattern to that value, written in YAML flow style.
    */
-  void consumeMatching(YamlNode from, String patterns) {
+  void consumeMatching(YamlNode root, String patterns) {
     for (String pattern : patterns.split(" ", -1)) {
       String[] pathAndValue = pattern.split("=", 2);
-      List<YamlNode> matches = from == null ? List.of() : List.of(from);
+      List<YamlNode> matches = root == null ? List.of() : List.of(root);
       for (String key : pathAndValue[0].split("/", -1)) {
         matches =
             matches.stream().flatMap(parent -> matchingChildren(parent, key)).toList();
@@ -84,8 +84,8 @@ final class ReadFields {
   }
 
   /** Returns the map at a path as strings and marks it as read. */
-  Map<String, String> consumeStringMap(YamlNode from, String... path) {
-    return K8sObject.toStringMap(consume(from, path));
+  Map<String, String> consumeStringMap(YamlNode root, String... path) {
+    return K8sObject.toStringMap(consume(root, path));
   }
 
   /**

@@ -217,8 +217,9 @@ final class ReplacedWorkloads {
         || isLocalToScript
         || isSetting
         || switch (name) {
-          case MemoryFields.VARIABLE -> value.filter(MemoryFields::setsOnlyHeap).isPresent();
-          case CreatedTopics.VARIABLE -> value.isPresent();
+          case MemoryFields.HEAP_VARIABLE ->
+            value.filter(MemoryFields::setsOnlyHeap).isPresent();
+          case CreatedTopics.CREATE_TOPICS_VARIABLE -> value.isPresent();
           case DeclaredUsers.CLIENT_USERS ->
             value.isPresent() && !imported.users().isEmpty();
           default ->

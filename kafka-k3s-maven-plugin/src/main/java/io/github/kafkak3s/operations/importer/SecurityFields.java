@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 final class SecurityFields {
   private static final List<String> LISTENERS = List.of("spec", "listeners");
   private static final List<String> AUTHENTICATION = List.of("spec", "authentication");
-  private static final String PASSWORDS = "SCRAM-SHA-512";
-  private static final String TOKENS = "OAUTHBEARER";
+  private static final String SCRAM_MECHANISM = "SCRAM-SHA-512";
+  private static final String OAUTH_MECHANISM = "OAUTHBEARER";
 
   private SecurityFields() {}
 
@@ -44,8 +44,8 @@ final class SecurityFields {
           "authentication",
           mechanisms.isEmpty()
               ? "mutual-tls"
-              : mechanisms.contains(PASSWORDS) ? "scram-sha-512" : "oauth");
-      if (mechanisms.contains(TOKENS)) {
+              : mechanisms.contains(SCRAM_MECHANISM) ? "scram-sha-512" : "oauth");
+      if (mechanisms.contains(OAUTH_MECHANISM)) {
         fields.put("oauth", oauth);
       }
       remarks.accept(
@@ -55,7 +55,8 @@ final class SecurityFields {
       fields.put("authentication", "scram-sha-512");
       remarks.accept(
           "No listener had authentication, so no client could connect as one of the users. Here"
-              + " they connect by SASL_SSL with %s. Passwords are not copied.".formatted(PASSWORDS),
+              + " they connect by SASL_SSL with %s. Passwords are not copied."
+                  .formatted(SCRAM_MECHANISM),
           AUTHENTICATION);
     } else if (hasAuthorizer) {
       remarks.accept(
@@ -101,16 +102,16 @@ final class SecurityFields {
   private static List<String> chooseSaslMechanisms(
       List<ForeignListener> listeners, Map<String, Object> oauth) {
     boolean hasTokens = !oauth.isEmpty()
-        && listeners.stream().anyMatch(listener -> listener.mechanisms().contains(TOKENS));
+        && listeners.stream().anyMatch(listener -> listener.mechanisms().contains(OAUTH_MECHANISM));
     boolean hasOthers = listeners.stream()
         .filter(ForeignListener::isAuthenticated)
-        .anyMatch(listener -> !listener.mechanisms().equals(List.of(TOKENS)));
+        .anyMatch(listener -> !listener.mechanisms().equals(List.of(OAUTH_MECHANISM)));
     if (listeners.stream().noneMatch(ForeignListener::isSasl)) {
       return List.of();
     }
     return !hasTokens
-        ? List.of(PASSWORDS)
-        : hasOthers ? List.of(PASSWORDS, TOKENS) : List.of(TOKENS);
+        ? List.of(SCRAM_MECHANISM)
+        : hasOthers ? List.of(SCRAM_MECHANISM, OAUTH_MECHANISM) : List.of(OAUTH_MECHANISM);
   }
 
   /** Adds a comment if a listener's clients must change their security settings. */

@@ -55,22 +55,23 @@ public final class SourceTree {
    * Returns a directory's manifests plus the objects from the other directories. Skips objects that
    * the directory already has with the same kind, namespace and name.
    */
-  private static ManifestSet merge(ManifestSet own, List<ManifestSet> directories) {
-    List<K8sObject> objects = new ArrayList<>(own.objects());
+  private static ManifestSet merge(ManifestSet clusterManifests, List<ManifestSet> directories) {
+    List<K8sObject> objects = new ArrayList<>(clusterManifests.objects());
     directories.stream()
         .flatMap(set -> set.objects().stream())
-        .filter(
-            object -> own.find(object.kind(), object.namespace(), object.name()).isEmpty())
+        .filter(object -> clusterManifests
+            .find(object.kind(), object.namespace(), object.name())
+            .isEmpty())
         .distinct()
         .forEach(objects::add);
     return new ManifestSet(
-        own.directory(),
-        own.texts(),
+        clusterManifests.directory(),
+        clusterManifests.texts(),
         objects,
-        own.otherDocuments(),
-        own.kustomizations(),
-        own.kustomized(),
-        own.sharedFiles());
+        clusterManifests.otherDocuments(),
+        clusterManifests.kustomizations(),
+        clusterManifests.kustomized(),
+        clusterManifests.sharedFiles());
   }
 
   /** Returns comments that list the files and Kustomize constructs that were not imported. */

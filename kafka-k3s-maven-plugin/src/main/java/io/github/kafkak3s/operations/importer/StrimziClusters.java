@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class StrimziClusters {
   private static final String GROUP = "kafka.strimzi.io";
-  private static final String OWNER = "strimzi.io/cluster";
+  private static final String CLUSTER_LABEL = "strimzi.io/cluster";
   private static final String NEXT_IDS = "strimzi.io/next-node-ids";
   private static final List<String> SPEC = List.of("spec");
 
@@ -143,10 +143,10 @@ final class StrimziClusters {
   }
 
   /** Returns a value from the {@code Kafka} resource's status, falling back to its spec. */
-  private String statusOrSpecValue(String ofStatus, String ofSpec) {
-    String running = kafka.node().textAt("status", ofStatus);
-    return running.isEmpty() || running.equals(spec.textAt(ofSpec))
-        ? source.consumeText(spec, ofSpec)
+  private String statusOrSpecValue(String statusField, String specField) {
+    String running = kafka.node().textAt("status", statusField);
+    return running.isEmpty() || running.equals(spec.textAt(specField))
+        ? source.consumeText(spec, specField)
         : running;
   }
 
@@ -194,21 +194,21 @@ final class StrimziClusters {
    * the pool's status and continues counting from there. If the pool has no status, the ids start
    * at the value of the {@code strimzi.io/next-node-ids} annotation.
    *
-   * @param otherwise the first id to use if the manifests specify none
+   * @param defaultFirstId the first id to use if the manifests specify none
    */
-  private static IntUnaryOperator nodeIdMapping(K8sObject pool, int otherwise) {
+  private static IntUnaryOperator nodeIdMapping(K8sObject pool, int defaultFirstId) {
     List<Integer> running = pool.node().itemsAt("status", "nodeIds").stream()
         .map(id -> Digits.parseOrMinusOne(id.textAt(), 9))
         .toList();
     String next = pool.annotations().getOrDefault(NEXT_IDS, "");
     int named = Digits.parseOrMinusOne(next.replaceAll("^\\W*([0-9]*).*", "$1"), 9);
     int first = !running.isEmpty() ? running.get(running.size() - 1) + 1 : Math.max(named, -1);
-    int start = first < 0 ? otherwise : first;
+    int start = first < 0 ? defaultFirstId : first;
     return index -> index < running.size() ? running.get(index) : start + index - running.size();
   }
 
   private void addPoolNodes(
-      String home,
+      String workloadName,
       YamlNode pool,
       IntUnaryOperator ids,
       Map<String, String> options,
@@ -238,7 +238,7 @@ final class StrimziClusters {
     shape.scheduling().keySet().forEach(name -> source.consume(pool, "template", "pod", name));
     int replicas = Digits.parseOrMinusOne(source.consumeText(pool, "replicas"), 4);
     for (int i = 0; i < replicas && nodes.size() < MAX_NODES; i++) {
-      nodes.add(new ForeignNode(home, ids.applyAsInt(i), shape, options, Set.of()));
+      nodes.add(new ForeignNode(workloadName, ids.applyAsInt(i), shape, options, Set.of()));
     }
   }
 
@@ -306,7 +306,7 @@ final class StrimziClusters {
   private List<K8sObject> ownedObjects(String kind) {
     return set.ofKind(kind).stream()
         .filter(object -> object.group().equals(GROUP)
-            && kafka.name().equals(object.labels().get(OWNER))
+            && kafka.name().equals(object.labels().get(CLUSTER_LABEL))
             && K8sObject.maybeSameNamespace(object.namespace(), kafka.namespace()))
         .toList();
   }

@@ -83,8 +83,8 @@ final class StrimziListeners {
     return own.textAt("secretName");
   }
 
-  private static List<String> saslMechanismsFor(String login) {
-    return switch (login) {
+  private static List<String> saslMechanismsFor(String authenticationType) {
+    return switch (authenticationType) {
       case "scram-sha-512" -> List.of("SCRAM-SHA-512");
       case "oauth" -> List.of("OAUTHBEARER");
       default -> List.of();

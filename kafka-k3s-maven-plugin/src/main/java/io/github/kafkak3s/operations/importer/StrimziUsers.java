@@ -43,7 +43,7 @@ final class StrimziUsers {
       } else {
         source.consumeMatching(user.node(), "spec/authorization/type=simple");
         user.node().itemsAt("spec", "authorization", "acls").forEach(acl -> addAcl(acl, fields));
-        UserAcls.limitGroups(fields);
+        UserAcls.setExplicitGroups(fields);
       }
       Map<String, Object> quotas = new LinkedHashMap<>();
       source

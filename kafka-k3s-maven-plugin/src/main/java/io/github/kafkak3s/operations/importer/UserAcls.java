@@ -77,7 +77,7 @@ final class UserAcls {
    * Gives a consumer an empty {@code groups} list if it has none. Without the field, the user would
    * gain access to the consumer group that has the user's name.
    */
-  static void limitGroups(Map<String, Object> fields) {
+  static void setExplicitGroups(Map<String, Object> fields) {
     if (fields.containsKey("reads")) {
       getOrCreateList(fields, "groups");
     }
@@ -92,7 +92,7 @@ final class UserAcls {
    * Converts camel case to lower-case words with a separator, such as {@code producerByteRate} to
    * {@code producer_byte_rate}.
    */
-  static String splitCamelCase(String text, String between) {
-    return INNER_CAPITAL.matcher(text).replaceAll(between).toLowerCase(Locale.ROOT);
+  static String splitCamelCase(String text, String separator) {
+    return INNER_CAPITAL.matcher(text).replaceAll(separator).toLowerCase(Locale.ROOT);
   }
 }

@@ -38,7 +38,7 @@ final class UserCalls {
             .forEach(calls::addAclsFromCommand);
       }
     }
-    calls.users.values().forEach(UserAcls::limitGroups);
+    calls.users.values().forEach(UserAcls::setExplicitGroups);
     return calls.users;
   }
 

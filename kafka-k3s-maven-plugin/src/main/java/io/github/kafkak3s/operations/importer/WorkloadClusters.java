@@ -302,8 +302,8 @@ final class WorkloadClusters {
   }
 
   /** Returns the comment for a construct that could not be evaluated. */
-  static String describe(Unresolved unknown) {
+  static String describe(Unresolved construct) {
     return "Could not be evaluated, please compare: %s, %s (KK1015)."
-        .formatted(unknown.what(), unknown.place());
+        .formatted(construct.description(), construct.place());
   }
 }

@@ -39,10 +39,10 @@ final class WorkloadListeners {
     Map<String, ExternalAccess> outside = new LinkedHashMap<>();
     ExternalAccess.findPathsTo(bundle, Route.findAll(bundle), broker).stream()
         .filter(access -> access.port() > 0 || access.type() == ExternalAccess.Type.ROUTE)
-        .filter(access -> !isForQuorum(broker, access.listener()))
+        .filter(access -> !isControllerListener(broker, access.listener()))
         .forEach(access -> outside.putIfAbsent(access.listener().name(), access));
     List<NodeListener> all = broker.listeners().stream()
-        .filter(listener -> !isForQuorum(broker, listener))
+        .filter(listener -> !isControllerListener(broker, listener))
         .toList();
     List<NodeListener> inside =
         all.stream().filter(listener -> !outside.containsKey(listener.name())).toList();
@@ -86,11 +86,11 @@ final class WorkloadListeners {
    */
   List<String> serviceAddresses() {
     return cluster.nodes().stream()
-        .filter(node -> !node.isOnlyController())
+        .filter(node -> !node.isDedicatedController())
         .flatMap(node -> bundle.servicesOf(node.workload()).stream()
             .flatMap(service -> service.ports().stream()
                 .filter(port -> node.listenerAt(port)
-                    .filter(each -> isForQuorum(node, each))
+                    .filter(each -> isControllerListener(node, each))
                     .isEmpty())
                 .map(port -> service.name() + ":" + port.port())))
         .distinct()
@@ -102,7 +102,7 @@ final class WorkloadListeners {
    * missing, the listener is recognized by the port in the quorum addresses, except on a
    * broker-only node.
    */
-  private static boolean isForQuorum(KafkaNode node, NodeListener listener) {
+  private static boolean isControllerListener(KafkaNode node, NodeListener listener) {
     if (node.listeners().stream().anyMatch(NodeListener::isController)) {
       return listener.isController();
     }

@@ -91,7 +91,7 @@ final class WorkloadNodes {
               readDisk(node),
               readResources(node),
               MemoryFields.parseMaxHeap(
-                  node.environment().text(MemoryFields.VARIABLE).orElse("")),
+                  node.environment().text(MemoryFields.HEAP_VARIABLE).orElse("")),
               node.declared().findExplicit(RACK).flatMap(NodeOption::value).orElse(""),
               PodFields.of(node.workload().podSpec())),
           options,
@@ -147,8 +147,8 @@ final class WorkloadNodes {
       return new Disk(size, claim.textAt("spec", "storageClassName"), 1, "", 0, "");
     }
     if (ofRecords.isEmpty() || !ofRecords.stream().allMatch(LogDirectory::isPersistent)) {
-      boolean isHidden =
-          ofRecords.stream().anyMatch(directory -> directory.hiddenBy().isPresent());
+      boolean isHidden = ofRecords.stream()
+          .anyMatch(directory -> directory.shadowingImageVolume().isPresent());
       return Disk.notReusable("The records were not on a PersistentVolume (%s)"
           .formatted(isHidden ? "KK6010" : "KK6008"));
     }
@@ -245,7 +245,7 @@ final class WorkloadNodes {
       boolean isSecret = fact.variable().filter(Variable::isSecret).isPresent()
           || known.filter(KafkaOption::isPassword).isPresent()
           || isSecretFile && known.isEmpty();
-      if (!fact.isWritten() || IMAGE_ONLY_SETTINGS.contains(fact.name())) {
+      if (!fact.isExplicit() || IMAGE_ONLY_SETTINGS.contains(fact.name())) {
         continue;
       }
       boolean isLogin = fact.name().endsWith(JaasSource.OPTION);

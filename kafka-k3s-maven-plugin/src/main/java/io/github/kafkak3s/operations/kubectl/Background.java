@@ -16,9 +16,9 @@ public final class Background {
   /**
    * Returns whether a task completes within a timeout. The task is not cancelled if it times out.
    */
-  public static boolean endsWithin(Duration time, CompletableFuture<?> task) {
+  public static boolean completesWithin(Duration timeout, CompletableFuture<?> task) {
     return task.handle((result, error) -> true)
-        .completeOnTimeout(false, time.toMillis(), TimeUnit.MILLISECONDS)
+        .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
         .join();
   }
 

@@ -33,7 +33,7 @@ public final class Kubectl implements ClusterQueries {
    */
   public static final Duration TIMEOUT = Duration.ofSeconds(45);
 
-  private static final String PROGRAM = "/io/github/kafkak3s/inspect/inspect.jar";
+  private static final String INSPECT_JAR = "/io/github/kafkak3s/inspect/inspect.jar";
 
   /**
    * A shell script that runs the jar it receives on standard input. Only two of Kafka's libraries
@@ -87,18 +87,22 @@ public final class Kubectl implements ClusterQueries {
   }
 
   private Kubectl(
-      String program, String context, String namespace, Duration limit, Optional<Instant> end) {
+      String program,
+      String context,
+      String namespace,
+      Duration limit,
+      Optional<Instant> deadline) {
     this.program = program;
     this.context = context;
     this.namespace = namespace;
     this.limit = limit;
-    this.end = end;
+    this.end = deadline;
   }
 
   /** Returns a copy whose queries share one deadline, measured from now. */
-  public Kubectl withSharedTimeout(Duration time) {
+  public Kubectl withSharedTimeout(Duration timeout) {
     return new Kubectl(
-        program, context, namespace, time, Optional.of(Instant.now().plus(time)));
+        program, context, namespace, timeout, Optional.of(Instant.now().plus(timeout)));
   }
 
   /** Returns the kubectl command with the options that select the context and namespace. */
@@ -218,7 +222,8 @@ public final class Kubectl implements ClusterQueries {
 
   @Override
   public QueryResult queryKafkaState(ToolPod pod) {
-    String jar = Base64.getEncoder().encodeToString(Resources.readBytes(Kubectl.class, PROGRAM));
+    String jar =
+        Base64.getEncoder().encodeToString(Resources.readBytes(Kubectl.class, INSPECT_JAR));
     String input = jar + "\n" + pod.options() + "\n";
     // Reserve a fifth of the timeout for the queries that diagnose an unresponsive Kafka.
     return runKubectl(
@@ -280,8 +285,9 @@ public final class Kubectl implements ClusterQueries {
       // input is closed, which happens even if this process is killed.
       write(input, process.getOutputStream());
       // Enforce a timeout, because a kubectl credential plugin may block while it waits for input.
-      if (!Background.endsWithin(timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
-        end(process);
+      if (!Background.completesWithin(
+          timeout, CompletableFuture.allOf(process.onExit(), text, error))) {
+        terminate(process);
         return new QueryResult(
             text.completeOnTimeout("", 1, TimeUnit.SECONDS).join(),
             late,
@@ -295,11 +301,11 @@ public final class Kubectl implements ClusterQueries {
               : message.isBlank() ? "exit code " + process.exitValue() : message);
 
     } finally {
-      end(process);
+      terminate(process);
     }
   }
 
-  private static void end(Process process) {
+  private static void terminate(Process process) {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
   }

@@ -29,9 +29,9 @@ final class PageNames {
    * Collects the names of a cluster.
    *
    * @param manifests the cluster's manifests, with at least one broker
-   * @param failed the name of the affected pod; if empty, a controller pod is used
+   * @param affectedPod the name of the affected pod; if empty, a controller pod is used
    */
-  PageNames(ManifestModel manifests, Optional<String> failed) {
+  PageNames(ManifestModel manifests, Optional<String> affectedPod) {
     this.cluster = new CommittedManifests(manifests);
     List<KafkaNode> brokers = cluster.brokers();
     this.first = brokers.get(0).workload();
@@ -42,7 +42,7 @@ final class PageNames {
     for (int i = controllers.size(); i < EXAMPLE_POD_COUNT; i++) {
       controllers.add(first.podName(i));
     }
-    String problem = failed.orElse(controllers.get(EXAMPLE_POD_COUNT - 1));
+    String problem = affectedPod.orElse(controllers.get(EXAMPLE_POD_COUNT - 1));
     KafkaNode healthy = brokers.stream()
         .filter(node -> !node.podName().equals(problem))
         .findFirst()

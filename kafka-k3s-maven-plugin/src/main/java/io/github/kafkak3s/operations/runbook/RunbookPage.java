@@ -84,11 +84,11 @@ public final class RunbookPage {
    * @param name the page name, for example {@code replace-a-disk}
    * @param page the page content
    * @param cluster the cluster's manifests, with at least one broker
-   * @param failed the affected pod, which replaces {@code kafka-2}
+   * @param affectedPod the affected pod, which replaces {@code kafka-2}
    */
   public static String of(
-      String name, String page, ManifestModel cluster, Optional<String> failed) {
-    PageNames names = new PageNames(cluster, failed);
+      String name, String page, ManifestModel cluster, Optional<String> affectedPod) {
+    PageNames names = new PageNames(cluster, affectedPod);
     String introduction = names.hasOneBroker() ? CLUSTER + ONLY_BROKER : CLUSTER;
     String text = WITH_TLS.matcher(page).replaceAll(names.tools().isSecured() ? "$1$2" : "");
     return new RunbookPage(names)
@@ -107,8 +107,8 @@ public final class RunbookPage {
    * pages, whose examples and explanations are not about the user's cluster.
    */
   public static String withCommandsFor(
-      String page, ManifestModel cluster, Optional<String> failed) {
-    RunbookPage runbook = new RunbookPage(new PageNames(cluster, failed));
+      String page, ManifestModel cluster, Optional<String> affectedPod) {
+    RunbookPage runbook = new RunbookPage(new PageNames(cluster, affectedPod));
     return COMMAND
         .matcher(page)
         .replaceAll(

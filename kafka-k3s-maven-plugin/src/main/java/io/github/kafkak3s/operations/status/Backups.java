@@ -112,7 +112,7 @@ final class Backups {
     Optional<K8sObject> live = cronJobs.find(job.object());
     if (live.isEmpty()) {
       return Optional.of(Problem.warning("The CronJob " + name + " is missing, so no backup runs")
-          .help(context.committed().applyCommand()));
+          .withHelp(context.committed().applyCommand()));
     }
     boolean isOverdue = lastSuccess(job)
         .or(() -> Times.of(live.get(), "metadata", "creationTimestamp"))
@@ -129,10 +129,10 @@ final class Backups {
     return Optional.of(Problem.warning(
             "%s %s. Its last good backup: %s".formatted(name, state, formatAge(lastSuccess(job))))
         .withSeverity(isOverdue ? Severity.ERROR : Severity.WARNING)
-        .seen(hasFailed ? job.reportField("message") : "")
-        .seen(isSuspended ? "the CronJob is suspended" : "")
-        .seen(startProblems.stream())
-        .help("remove the cause, and start a backup: "
+        .withEvidence(hasFailed ? job.reportField("message") : "")
+        .withEvidence(isSuspended ? "the CronJob is suspended" : "")
+        .withEvidence(startProblems.stream())
+        .withHelp("remove the cause, and start a backup: "
             + context.kubectlCommand("create job --from=cronjob/%1$s %1$s-now".formatted(name))));
   }
 
@@ -142,22 +142,22 @@ final class Backups {
       case "succeeded" ->
         Problem.warning(
                 "The restore is complete, but still declared, so old backups are not pruned")
-            .help("remove restore" + CommittedManifests.APPLY_EDIT);
+            .withHelp("remove restore" + CommittedManifests.APPLY_EDIT);
       case "failed" ->
         Problem.error(
                 "The restore has failed. Topics and users are not applied until it is complete")
-            .seen(message)
-            .help("remove the cause, and run it again: "
+            .withEvidence(message)
+            .withHelp("remove the cause, and run it again: "
                 + context.kubectlCommand(
                     "delete job --ignore-not-found " + job.object().name()) + "; "
                 + context.committed().applyCommand());
-      case "waiting" -> Problem.warning("The restore is waiting").seen(message);
+      case "waiting" -> Problem.warning("The restore is waiting").withEvidence(message);
       case "running" ->
-        Problem.warning("The restore is running").withSeverity(Severity.INFO).seen(message);
+        Problem.warning("The restore is running").withSeverity(Severity.INFO).withEvidence(message);
       default ->
         Problem.warning("The restore has not started")
-            .seen(job.startProblems(context.live()))
-            .help(
+            .withEvidence(job.startProblems(context.live()))
+            .withHelp(
                 context.live().find(job.object()).isPresent()
                     ? context.kubectlCommand(
                         "describe pod -l job-name=" + job.object().name())

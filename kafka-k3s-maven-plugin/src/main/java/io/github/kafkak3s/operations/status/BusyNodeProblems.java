@@ -45,8 +45,9 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
       String cause = time.isThrottled() ? "CPU limit" : "busy nodes";
       Problem own = Causes.of(context, cause, Phrase.nounWithNames("node", nodes))
           .withPods(List.of(pod.name()));
-      Problem all = problems.getOrDefault(cause, own).merge(own).seen(pod.name() + ": " + time);
-      problems.put(cause, findProbeTimeout(pod).map(all::seen).orElse(all));
+      Problem all =
+          problems.getOrDefault(cause, own).merge(own).withEvidence(pod.name() + ": " + time);
+      problems.put(cause, findProbeTimeout(pod).map(all::withEvidence).orElse(all));
     });
     return List.copyOf(problems.values());
   }
@@ -71,7 +72,7 @@ record BusyNodeProblems(StatusContext context, KafkaState kafka) {
     return findProbeTimeout(pod).isPresent()
         || context.controllers().mayHaveLeader()
             && (context.log(pod).countElectionsSince(since) > MAX_ELECTIONS
-                || !pod.isServing() && context.isOlder(pod.runningSince(), 1));
+                || !pod.isServing() && context.isOlderThan(pod.runningSince(), 1));
   }
 
   /** Returns the last probe event of an unready pod, if that probe timed out. */

@@ -19,11 +19,11 @@ final class Causes {
     return of(context::placeholderValue, name, values);
   }
 
-  static Problem of(UnaryOperator<String> words, String name, Object... values) {
+  static Problem of(UnaryOperator<String> placeholders, String name, Object... values) {
     YamlMap row = (YamlMap) TABLE.at(name);
     String severity = row.entries().iterator().next().name();
-    return KnownError.createProblem(row.textAt(severity), row, List.of(values), words)
+    return KnownError.createProblem(row.textAt(severity), row, List.of(values), placeholders)
         .withSeverity(Severity.valueOf(severity.toUpperCase(Locale.ROOT)))
-        .effect(KnownError.expand(row.textAt("happens"), List.of(values), words));
+        .withEffect(KnownError.expand(row.textAt("happens"), List.of(values), placeholders));
   }
 }

@@ -16,13 +16,13 @@ import java.util.Optional;
  */
 record CertificateProblems(StatusContext context) {
   /** The suffix of a help message for pods that reload their certificates. */
-  static final String NO_RESTART = ": the pods use it within two minutes, without a restart";
+  static final String NO_RESTART_HINT = ": the pods use it within two minutes, without a restart";
 
   /** The id of the lint rule for expiring certificates. */
-  static final String RULE = "KK5020";
+  static final String EXPIRY_RULE = "KK5020";
 
   /** The id of the lint rule for certificates and keys that Kafka cannot read. */
-  static final String UNUSABLE = "KK5019";
+  static final String UNUSABLE_CERTIFICATE_RULE = "KK5019";
 
   private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(60);
 
@@ -107,8 +107,8 @@ record CertificateProblems(StatusContext context) {
     }
     return Optional.of(
         diagnoseMissedRenewal("The certificate in Secret " + secret, certificate.end())
-            .help("renew it (docs/security.md, \"Renewal\")" + NO_RESTART)
-            .rule(RULE));
+            .withHelp("renew it (docs/security.md, \"Renewal\")" + NO_RESTART_HINT)
+            .withRule(EXPIRY_RULE));
   }
 
   private Problem diagnoseMissedRenewal(String certificate, Instant end) {
@@ -153,13 +153,16 @@ record CertificateProblems(StatusContext context) {
       return Optional.empty();
     }
     Problem problem =
-        diagnoseMissedRenewal(certificate.displayName(), validity.end()).rule(RULE);
+        diagnoseMissedRenewal(certificate.displayName(), validity.end()).withRule(EXPIRY_RULE);
     return Optional.of(new IssuanceProblems(context)
         .diagnoseDueCertificate(certificate)
-        .map(cause -> problem.seen(cause.what()).seen(cause.seen().stream()).help(cause.help()))
+        .map(cause -> problem
+            .withEvidence(cause.cause())
+            .withEvidence(cause.evidence().stream())
+            .withHelp(cause.help()))
         .orElseGet(() -> problem
-            .seen(PodState.conditionMessage(certificate, "Issuing").orElse(""))
-            .help("check why cert-manager cannot renew it: "
+            .withEvidence(PodState.conditionMessage(certificate, "Issuing").orElse(""))
+            .withHelp("check why cert-manager cannot renew it: "
                 + context.kubectlCommand("describe certificate " + certificate.name()))));
   }
 

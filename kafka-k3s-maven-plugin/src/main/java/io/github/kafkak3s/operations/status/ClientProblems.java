@@ -37,32 +37,32 @@ record ClientProblems(StatusContext context) {
 
   /** Returns one problem per rejected client, based on its last attempt. */
   private Stream<Problem> diagnoseRejectedClients(
-      Pattern sign, Function<List<Line>, Problem> explain) {
+      Pattern logPattern, Function<List<Line>, Problem> problemFactory) {
     boolean isApplying = context
         .provisionerPods()
         .anyMatch(pod ->
             pod.phase().equals("Pending") && !pod.isFailing() && context.isNew(pod.object(), 10));
     return context.pods().stream()
-        .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), sign))
+        .flatMap(pod -> context.log(pod).matchesSince(context.time().minus(LOOKBACK), logPattern))
         .sorted(Comparator.comparing(Line::time))
         .collect(
-            Collectors.groupingBy(line -> line.found().group(1), TreeMap::new, Collectors.toList()))
+            Collectors.groupingBy(line -> line.match().group(1), TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .filter(attempts -> !hasRecovered(attempts))
-        .map(explain)
+        .map(problemFactory)
         .map(each -> isApplying
-            ? each.withSeverity(Severity.INFO).help("wait: users and ACLs are being applied")
+            ? each.withSeverity(Severity.INFO).withHelp("wait: users and ACLs are being applied")
             : each);
   }
 
   private Problem diagnoseMissingAcl(List<Line> attempts) {
     Line last = attempts.get(attempts.size() - 1);
-    return KnownError.match("authorizer", last.found().group(), context::placeholderValue)
+    return KnownError.match("authorizer", last.match().group(), context::placeholderValue)
         .orElseThrow()
         .withSeverity(attempts.size() < MIN_ATTEMPTS ? Severity.WARNING : Severity.ERROR)
         .withPods(List.of(clientName(last)), "is not authorized")
-        .seen(last.time(), last.found().group());
+        .withEvidence(last.time(), last.match().group());
   }
 
   private Problem diagnoseWrongPassword(List<Line> attempts) {
@@ -72,8 +72,8 @@ record ClientProblems(StatusContext context) {
         .withPods(
             List.of(clientName(last)),
             attempts.size() == 1 ? "could not connect" : "cannot connect")
-        .seen(last.time(), last.found().group(2))
-        .help(context.committed().provisioners().stream()
+        .withEvidence(last.time(), last.match().group(2))
+        .withHelp(context.committed().provisioners().stream()
             .filter(each -> each.is("Deployment"))
             .findFirst()
             .map(each -> "if it was changed in the Secret, apply it to Kafka too: "
@@ -81,7 +81,7 @@ record ClientProblems(StatusContext context) {
             .orElse("set the same password for the client and in Kafka"));
     return findClientPod(last)
         .flatMap(pod -> helpAfterPasswordChange(pod, last.time()))
-        .map(problem::help)
+        .map(problem::withHelp)
         .orElse(problem);
   }
 
@@ -116,8 +116,8 @@ record ClientProblems(StatusContext context) {
         .flatMap(pod -> pod.containers().stream()
             .filter(
                 each -> context.log(pod, each, false).hasLine("set the password of user " + user)))
-        .flatMap(
-            each -> each.currentTermination().flatMap(ContainerState.Termination::time).stream())
+        .flatMap(each ->
+            each.currentTermination().flatMap(ContainerState.Termination::finishedAt).stream())
         .max(Comparator.naturalOrder());
   }
 
@@ -139,18 +139,19 @@ record ClientProblems(StatusContext context) {
         .provisionerPods()
         .flatMap(pod -> pod.containers().stream())
         .flatMap(each -> each.currentTermination().stream())
-        .anyMatch(end -> !end.isFailure() && end.time().filter(last::isBefore).isPresent());
+        .anyMatch(
+            end -> !end.isFailure() && end.finishedAt().filter(last::isBefore).isPresent());
     return isApplied || attempts.size() > 1 && expected.isBefore(context.time());
   }
 
   /** Returns the client's pod name, or its address if the pod is not in this namespace. */
   private String clientName(Line attempt) {
-    return findClientPod(attempt).map(PodState::name).orElse(attempt.found().group(1));
+    return findClientPod(attempt).map(PodState::name).orElse(attempt.match().group(1));
   }
 
   private Optional<PodState> findClientPod(Line attempt) {
     return context.live().pods().stream()
-        .filter(pod -> pod.statusField("podIP").equals(attempt.found().group(1)))
+        .filter(pod -> pod.statusField("podIP").equals(attempt.match().group(1)))
         .findFirst();
   }
 }

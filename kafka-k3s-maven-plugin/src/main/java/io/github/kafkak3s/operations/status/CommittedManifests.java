@@ -55,9 +55,7 @@ public record CommittedManifests(ManifestModel bundle) {
 
   /** Returns Kafka's namespace, or an empty string if the manifests do not set it. */
   public String namespace() {
-    return selectKafkaResources().isEmpty()
-        ? ""
-        : selectKafkaResources().get(0).object().namespace();
+    return kafkaWorkloads().isEmpty() ? "" : kafkaWorkloads().get(0).object().namespace();
   }
 
   public List<KafkaNode> nodes() {
@@ -84,7 +82,7 @@ public record CommittedManifests(ManifestModel bundle) {
     if (bundle.clusters().isEmpty()) {
       return directory();
     }
-    K8sObject first = selectKafkaResources().get(0).object();
+    K8sObject first = kafkaWorkloads().get(0).object();
     String label = first.labels().getOrDefault(KafkaCluster.LABEL, "");
     return label.isEmpty() || first.namespace().isEmpty()
         ? bundle.clusters().get(0).name()
@@ -97,23 +95,21 @@ public record CommittedManifests(ManifestModel bundle) {
   }
 
   /** Returns the workloads that run Kafka, or all workloads if none is recognized as Kafka. */
-  List<Workload> selectKafkaResources() {
+  List<Workload> kafkaWorkloads() {
     return bundle.nodes().isEmpty() ? bundle.workloads() : bundle.kafkaWorkloads();
   }
 
   /** Returns the pods that run Kafka. */
-  List<PodState> selectKafkaResources(List<PodState> pods) {
+  List<PodState> selectKafkaPods(List<PodState> pods) {
     return pods.stream()
-        .filter(
-            pod -> selectKafkaResources().stream().anyMatch(each -> pod.isOwnedBy(each.object())))
+        .filter(pod -> kafkaWorkloads().stream().anyMatch(each -> pod.isOwnedBy(each.object())))
         .toList();
   }
 
   /** Returns the Deployments that do not run Kafka, such as an exporter. */
   List<Workload> otherDeployments() {
     return bundle.workloads().stream()
-        .filter(
-            each -> each.object().is("Deployment") && !selectKafkaResources().contains(each))
+        .filter(each -> each.object().is("Deployment") && !kafkaWorkloads().contains(each))
         .toList();
   }
 

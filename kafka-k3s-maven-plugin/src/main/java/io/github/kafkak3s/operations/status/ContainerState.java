@@ -15,15 +15,15 @@ import java.util.Optional;
  */
 record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap node) {
   /** The restart count at which a failure is considered persistent. */
-  static final int MANY_RESTARTS = 3;
+  static final int PERSISTENT_FAILURE_RESTARTS = 3;
 
   /** The {@code terminated} state of a container, including when it started and finished. */
   record Termination(
       String reason,
       int exitCode,
       String message,
-      Optional<Instant> start,
-      Optional<Instant> time) {
+      Optional<Instant> startedAt,
+      Optional<Instant> finishedAt) {
     static Optional<Termination> of(YamlNode terminated) {
       return terminated instanceof YamlMap map
           ? Optional.of(new Termination(
@@ -70,7 +70,7 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
   boolean isFailing() {
     return !isDone()
         && (failure().isPresent()
-            ? runningSince().isEmpty() || restarts() >= MANY_RESTARTS
+            ? runningSince().isEmpty() || restarts() >= PERSISTENT_FAILURE_RESTARTS
             : !waitingReason().isEmpty() && !isBeingSetUp());
   }
 
@@ -106,8 +106,9 @@ record ContainerState(String name, boolean isInit, boolean isSidecar, YamlMap no
    */
   boolean hasOutlivedFailure(Instant now) {
     return lastTermination()
-        .filter(end -> end.exitCode() < 128 && end.start().isPresent())
-        .flatMap(end -> end.time().map(time -> Duration.between(end.start().get(), time)))
+        .filter(end -> end.exitCode() < 128 && end.startedAt().isPresent())
+        .flatMap(
+            end -> end.finishedAt().map(time -> Duration.between(end.startedAt().get(), time)))
         .flatMap(life -> runningSince().map(since -> since.plus(life).plus(life.dividedBy(2))))
         .filter(now::isAfter)
         .isPresent();

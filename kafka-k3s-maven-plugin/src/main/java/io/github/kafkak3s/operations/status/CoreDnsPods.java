@@ -51,17 +51,17 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
   /**
    * Returns the reason why host names do not resolve, or empty if they resolve.
    *
-   * @param words resolves the {@code {placeholders}} in {@code errors.yaml}
+   * @param placeholders resolves the {@code {placeholders}} in {@code errors.yaml}
    */
   Optional<Problem> diagnoseDns(
-      KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> words) {
+      KubernetesNodes nodes, KafkaState kafka, UnaryOperator<String> placeholders) {
     boolean isAvailable =
         !isKnown || pods.stream().anyMatch(pod -> pod.isReady() && isUp(nodes, pod.node()));
-    if (isAvailable || kafka.names() == DnsState.RESOLVED) {
+    if (isAvailable || kafka.dnsState() == DnsState.RESOLVED) {
       // Do not blame CoreDNS here, but still report failed lookups, because the cluster may use
       // another DNS server.
-      return kafka.names() == DnsState.UNRESOLVED
-          ? KnownError.match("kafka", "UnknownHostException", words)
+      return kafka.dnsState() == DnsState.UNRESOLVED
+          ? KnownError.match("kafka", "UnknownHostException", placeholders)
           : Optional.empty();
     }
 
@@ -72,7 +72,7 @@ record CoreDnsPods(boolean isKnown, List<Pod> pods) {
         .toList();
     String cause =
         pods.isEmpty() ? "no CoreDNS" : down.isEmpty() ? "CoreDNS not ready" : "CoreDNS down";
-    return Optional.of(Causes.of(words, cause, Phrase.of(down)));
+    return Optional.of(Causes.of(placeholders, cause, Phrase.of(down)));
   }
 
   /** Returns whether a Kubernetes node is up. kubectl shows {@code <none>} for a Pending pod. */

@@ -9,11 +9,12 @@ import java.util.regex.Pattern;
  *
  * @param processors the number of CPUs on the Kubernetes node
  * @param load the node's one-minute load average
- * @param waiting the percentage of the last minute that the pod spent waiting for a CPU; 0 if the
- *     kernel does not report it
- * @param throttled the percentage of scheduling periods in which the CPU limit throttled the pod
+ * @param waitPercent the percentage of the last minute that the pod spent waiting for a CPU; 0 if
+ *     the kernel does not report it
+ * @param throttledPercent the percentage of scheduling periods in which the CPU limit throttled the
+ *     pod
  */
-record CpuStats(int processors, double load, double waiting, double throttled) {
+record CpuStats(int processors, double load, double waitPercent, double throttledPercent) {
   private static final Pattern NUMBERS = Pattern.compile(
       "(?s)^\\s*(\\d{1,4})\\s+(\\d{1,6}\\.\\d+) .*?(?:some avg10=\\S+ avg60=(\\d{1,3}\\.\\d+).*?)?"
           + "(?:nr_periods (\\d{1,15})\\s+nr_throttled (\\d{1,15}).*)?");
@@ -42,18 +43,20 @@ record CpuStats(int processors, double load, double waiting, double throttled) {
   }
 
   boolean isThrottled() {
-    return throttled > MAX_PERCENT;
+    return throttledPercent > MAX_PERCENT;
   }
 
   boolean isStarved() {
-    return isThrottled() || waiting > MAX_PERCENT || load > MAX_LOAD * processors;
+    return isThrottled() || waitPercent > MAX_PERCENT || load > MAX_LOAD * processors;
   }
 
   @Override
   public String toString() {
     return "load " + Math.round(load) + " on " + processors
         + (processors == 1 ? " processor" : " processors")
-        + (waiting == 0 ? "" : ", waited " + Math.round(waiting) + " % of the last minute")
-        + (throttled == 0 ? "" : ", throttled in " + Math.round(throttled) + " % of the periods");
+        + (waitPercent == 0 ? "" : ", waited " + Math.round(waitPercent) + " % of the last minute")
+        + (throttledPercent == 0
+            ? ""
+            : ", throttled in " + Math.round(throttledPercent) + " % of the periods");
   }
 }

@@ -109,7 +109,7 @@ final class Diagnosis {
   private void addPodProblems(List<String> joining, boolean isBusy) {
     StaleRevisions revisions = new StaleRevisions(context);
     DriftProblems drift = new DriftProblems(context, differences);
-    found.addAll(diagnoseMissingPods(context.committed().selectKafkaResources()));
+    found.addAll(diagnoseMissingPods(context.committed().kafkaWorkloads()));
     // Terminating pods come first, because the other pods may be waiting for their replacement.
     List<Problem> failing = context.pods().stream()
         .sorted(Comparator.comparing(pod -> !pod.isTerminating()))
@@ -138,19 +138,20 @@ final class Diagnosis {
    * Adds the problems that result from differences between Kafka's actual state and the
    * provisioner's desired state.
    */
-  private void addProvisioningProblems(MoveProblems ofMoves) {
+  private void addProvisioningProblems(MoveProblems moveProblems) {
     ProvisionProblems provisioner = new ProvisionProblems(context);
     TopicProblems topics = new TopicProblems(context, kafka.topics(), moves, backups);
-    List<Problem> obstacles = ofMoves.obstacles();
+    List<Problem> obstacles = moveProblems.obstacles();
     found.addConsequences(provisioner.findProblems());
     // Report differences only after the provisioner has applied the committed topics and users,
     // because they are expected until then.
-    if (provisioner.hasApplied() && differences.all().stream().noneMatch(this::isOfProvisioner)) {
+    if (provisioner.hasApplied()
+        && differences.all().stream().noneMatch(this::concernsProvisioner)) {
       List<Problem> all = new ArrayList<>(obstacles);
       all.addAll(topics.differences());
       all.sort(Comparator.comparing(Problem::severity));
       found.addAll(all);
-      found.addConsequences(ofMoves.diagnoseMoveProgress().stream().toList());
+      found.addConsequences(moveProblems.diagnoseMoveProgress().stream().toList());
     } else {
       found.addAll(obstacles);
       if (moves.isPending() || !topics.differences().isEmpty()) {
@@ -164,7 +165,7 @@ final class Diagnosis {
    * Returns whether a difference is in the provisioner's Deployment or Job. That object contains a
    * hash of the declared state, so it changes whenever the declared state changes.
    */
-  private boolean isOfProvisioner(FieldDifference difference) {
+  private boolean concernsProvisioner(FieldDifference difference) {
     return context.committed().provisioners().stream()
         .anyMatch(each -> each.is(difference.kind()) && each.name().equals(difference.name()));
   }
@@ -184,9 +185,8 @@ final class Diagnosis {
   }
 
   private Optional<Problem> diagnoseNotDeployed() {
-    List<K8sObject> workloads = context.committed().selectKafkaResources().stream()
-        .map(Workload::object)
-        .toList();
+    List<K8sObject> workloads =
+        context.committed().kafkaWorkloads().stream().map(Workload::object).toList();
     if (!context.pods().isEmpty()
         || workloads.stream().anyMatch(each -> !context.isMissing(each.kind(), each.name()))) {
       return Optional.empty();

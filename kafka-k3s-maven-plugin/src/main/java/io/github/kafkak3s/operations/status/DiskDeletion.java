@@ -22,7 +22,7 @@ record DiskDeletion(StatusContext context) {
     }
     List<String> pods =
         problem.pods().isEmpty() ? context.podNames(pod -> !pod.isServing()) : problem.pods();
-    return problem.help(problem.help() + dataLossWarning(pods));
+    return problem.withHelp(problem.help() + dataLossWarning(pods));
   }
 
   /**

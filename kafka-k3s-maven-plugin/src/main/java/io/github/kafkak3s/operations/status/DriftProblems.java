@@ -47,8 +47,8 @@ record DriftProblems(StatusContext context, Differences differences) {
           victims.isEmpty()
               ? problem.withPods(PodState.names(context.pods()))
               : victims.stream()
-                  .reduce(problem, (all, each) -> all.merge(each).seen(each.what()))
-                  .effect("cannot start with it, nor can any other pod that restarts"));
+                  .reduce(problem, (all, each) -> all.merge(each).withEvidence(each.cause()))
+                  .withEffect("cannot start with it, nor can any other pod that restarts"));
     }
     boolean isMentioned = failing.stream()
         .anyMatch(problem -> differences.all().stream().anyMatch(each -> each.isQuotedBy(problem)));
@@ -144,6 +144,6 @@ record DriftProblems(StatusContext context, Differences differences) {
         lines.add(object + ": and " + (own.size() - MAX_LINES) + " more");
       }
     }
-    return problem.seen(lines.stream());
+    return problem.withEvidence(lines.stream());
   }
 }

@@ -38,17 +38,17 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
    * Returns the known problem that matches an error message, using the last argument as the value
    * of the {@code message} placeholder.
    */
-  Optional<Problem> explain(String source, String message, String otherwise) {
+  Optional<Problem> explain(String source, String message, String messageText) {
     return KnownError.match(
         source,
         message,
-        word -> word.equals("message") ? otherwise : placeholderValue(word, message));
+        word -> word.equals("message") ? messageText : placeholderValue(word, message));
   }
 
-  private String placeholderValue(String word, String message) {
-    int blank = word.indexOf(' ');
-    String argument = word.substring(blank + 1);
-    return switch (blank < 0 ? word : word.substring(0, blank)) {
+  private String placeholderValue(String placeholder, String message) {
+    int blank = placeholder.indexOf(' ');
+    String argument = placeholder.substring(blank + 1);
+    return switch (blank < 0 ? placeholder : placeholder.substring(0, blank)) {
       case "pod" -> pod.name();
       case "container" -> container;
       case "image" -> image();
@@ -65,7 +65,7 @@ record ErrorContext(StatusContext context, PodState pod, String container) {
       case "cordoned" -> cordonedNodes().isEmpty() ? "<node>" : String.join(" ", cordonedNodes());
       case "cordonedSubject" -> Placeholders.nodesWithVerb(cordonedNodes(), "is", "are");
       case "file" -> describeFileOnNode(argument);
-      default -> context.placeholderValue(word);
+      default -> context.placeholderValue(placeholder);
     };
   }
 

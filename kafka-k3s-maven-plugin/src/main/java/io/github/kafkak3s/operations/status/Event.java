@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 /**
  * A Kubernetes event. Kubernetes keeps events for one hour.
  *
- * @param about the UID of the involved object
+ * @param involvedUid the UID of the involved object
  * @param time when the event last occurred, or {@link Instant#MIN} if unknown
  */
-record Event(String about, String reason, String message, Instant time) {
+record Event(String involvedUid, String reason, String message, Instant time) {
   static Event of(YamlMap node) {
     Instant time = Stream.of(
             "series.lastObservedTime", "lastTimestamp", "eventTime", "metadata.creationTimestamp")

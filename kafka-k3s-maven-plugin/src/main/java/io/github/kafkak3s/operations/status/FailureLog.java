@@ -106,7 +106,7 @@ final class FailureLog {
       Pattern.compile("Error from server.*|unable to retrieve container logs .*");
 
   /** A pattern match in a log line, with the line's timestamp. */
-  record Line(Instant time, MatchResult found) {}
+  record Line(Instant time, MatchResult match) {}
 
   private final List<String> lines;
 
@@ -148,8 +148,8 @@ final class FailureLog {
     return hint.startsWith("Did you mean") ? cause + ". " + hint : cause;
   }
 
-  private Optional<Integer> indexOfFirstLine(Predicate<String> wanted) {
-    return lines.stream().filter(wanted).findFirst().map(lines::indexOf);
+  private Optional<Integer> indexOfFirstLine(Predicate<String> filter) {
+    return lines.stream().filter(filter).findFirst().map(lines::indexOf);
   }
 
   /** Returns the message of the root cause exception. */
@@ -190,14 +190,14 @@ final class FailureLog {
    * Returns whether the Kafka node has logged a Raft state transition, which implies that it has
    * loaded its certificate.
    */
-  boolean hasReachedQuorum() {
+  boolean hasLoggedRaftTransition() {
     return lastMatchOf(TRANSITION).isPresent();
   }
 
   /** Returns how many elections the Kafka node has started since the given time. */
   long countElectionsSince(Instant start) {
     return matchesSince(start, TRANSITION)
-        .filter(line -> line.found().group(1).matches("(Prospective|Candidate)State"))
+        .filter(line -> line.match().group(1).matches("(Prospective|Candidate)State"))
         .count();
   }
 
@@ -338,10 +338,10 @@ final class FailureLog {
    * Returns the warnings that occur at least three times in the recent lines, and at least once in
    * the last minute of the log. The most frequent warning comes first.
    *
-   * @param certificates the time at which the pods loaded their current certificates; earlier TLS
-   *     errors are ignored, because they concern pods that have since been replaced
+   * @param certificateLoadTime the time at which the pods loaded their current certificates;
+   *     earlier TLS errors are ignored, because they concern pods that have since been replaced
    */
-  List<String> repeatedWarnings(Instant certificates) {
+  List<String> repeatedWarnings(Instant certificateLoadTime) {
     Map<String, List<String>> kinds = new LinkedHashMap<>();
     Map<String, Instant> last = new HashMap<>();
     Instant end = lines.stream()
@@ -356,7 +356,7 @@ final class FailureLog {
         String words = errorAt(i);
         String kind = words.replaceAll("[0-9]+", "0");
         Instant time = time(lines.get(i)).orElse(end);
-        if (time.isAfter(certificates) || !isTlsError(words)) {
+        if (time.isAfter(certificateLoadTime) || !isTlsError(words)) {
           kinds.computeIfAbsent(kind, each -> new ArrayList<>()).add(words);
           last.put(kind, time);
         }

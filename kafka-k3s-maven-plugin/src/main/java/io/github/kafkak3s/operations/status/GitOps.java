@@ -33,15 +33,15 @@ record GitOps(boolean isFlux, String namespace, String name) {
   /**
    * Parses a reference to an Argo CD Application.
    *
-   * @param tracked the first part of a tracking id: {@code name}, or {@code namespace_name} for an
-   *     Application outside Argo CD's namespace
+   * @param applicationReference the first part of a tracking id: {@code name}, or
+   *     {@code namespace_name} for an Application outside Argo CD's namespace
    */
-  static GitOps ofApplication(String tracked) {
-    int separator = tracked.indexOf('_');
+  static GitOps ofApplication(String applicationReference) {
+    int separator = applicationReference.indexOf('_');
     return new GitOps(
         false,
-        separator < 0 ? ARGO_CD_NAMESPACE : tracked.substring(0, separator),
-        tracked.substring(separator + 1));
+        separator < 0 ? ARGO_CD_NAMESPACE : applicationReference.substring(0, separator),
+        applicationReference.substring(separator + 1));
   }
 
   /** Returns advice for finding out why a commit was not applied. */

@@ -71,7 +71,7 @@ record IssuanceProblems(StatusContext context) {
         .filter(each -> !PodState.isConditionTrue(each, "Ready"))
         .map(each -> Causes.of(
                 context, "issuer not ready", each.kind(), each.name(), certificate.name())
-            .seen(PodState.conditionMessage(each, "Ready").orElse("")));
+            .withEvidence(PodState.conditionMessage(each, "Ready").orElse("")));
   }
 
   /** Reports the newest request of a Certificate if it is denied, failed or still pending. */
@@ -85,7 +85,7 @@ record IssuanceProblems(StatusContext context) {
             each -> Times.of(each, "metadata", "creationTimestamp").orElse(Instant.MIN)))
         .filter(request -> !PodState.isConditionTrue(request, "Ready"))
         .map(request -> Causes.of(context, causeOf(request), request.name(), certificate.name())
-            .seen(Stream.of("Denied", "Ready")
+            .withEvidence(Stream.of("Denied", "Ready")
                 .flatMap(type -> PodState.conditionMessage(request, type).stream())));
   }
 

@@ -108,23 +108,23 @@ record KafkaProblems(
 
   private Optional<Problem> diagnoseUnavailablePartitions(
       String cause,
-      Predicate<Partition> wanted,
+      Predicate<Partition> filter,
       Function<Partition, List<Integer>> brokers,
       List<String> starting) {
-    List<Partition> partitions = kafka.partitions(wanted);
+    List<Partition> partitions = kafka.partitions(filter);
     if (partitions.isEmpty()) {
       return Optional.empty();
     }
     List<String> names = brokerNames(partitions, brokers);
     boolean isSingle = partitions.stream().anyMatch(each -> each.replicationFactor() == 1);
     boolean isTight =
-        partitions.stream().anyMatch(each -> each.replicationFactor() == each.minimum());
+        partitions.stream().anyMatch(each -> each.replicationFactor() == each.minIsr());
     Problem problem = Causes.of(
             context, cause, Phrase.of(Partition.names(partitions)), Phrase.of(names))
-        .rule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
+        .withRule(isSingle ? "KK3503" : isTight ? "KK3501" : "");
     return Optional.of(
         starting.containsAll(names)
-            ? problem.help(
+            ? problem.withHelp(
                 "wait for " + Phrase.of(names)
                     + " to start. To survive a restart, a topic needs one more replica than min.insync.replicas")
             : problem);
@@ -190,7 +190,7 @@ record KafkaProblems(
       String of = number + " of " + kafka.partitions().size() + " partitions";
       String pod = context.committed().nameOf(id);
       boolean isLong = context.pods().stream()
-          .anyMatch(each -> each.name().equals(pod) && context.isOlder(each.readySince(), 60));
+          .anyMatch(each -> each.name().equals(pod) && context.isOlderThan(each.readySince(), 60));
       problems.add(
           context.committed().node(id).isEmpty()
               ? Causes.of(context, "replica on a removed node", of, id)
@@ -274,8 +274,8 @@ record KafkaProblems(
         .map(committed -> Problem.warning(option.name() + " is " + option.value()
                 + " in the running cluster, committed is " + committed
                 + ": the metadata of Kafka overrides the manifests")
-            .help("run " + alterConfigCommand(option, committed))
-            .rule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
+            .withHelp("run " + alterConfigCommand(option, committed))
+            .withRule(option.name().equals("min.insync.replicas") ? "KK9510" : ""));
   }
 
   private String alterConfigCommand(LiveOption option, String value) {

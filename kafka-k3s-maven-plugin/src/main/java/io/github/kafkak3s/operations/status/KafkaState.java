@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param brokers the registered brokers; Kafka 3.9 lists only those that are running
  * @param stoppedBrokers the ids of the registered brokers that are not running
  * @param options the dynamic broker settings
- * @param names whether host names resolve in the pod
+ * @param dnsState whether host names resolve in the pod
  * @param clientError why the tools cannot connect as clients; empty if they can
  * @param isSlow whether the query timed out
  * @param notQueried why the tools could not run; empty if they ran
@@ -36,7 +36,7 @@ record KafkaState(
     List<Integer> stoppedBrokers,
     LogDirs logDirs,
     List<LiveOption> options,
-    DnsState names,
+    DnsState dnsState,
     String clientError,
     boolean isSlow,
     String notQueried,
@@ -130,8 +130,8 @@ record KafkaState(
   }
 
   /** Returns the matching partitions, in the order that Kafka listed them. */
-  List<Partition> partitions(Predicate<Partition> wanted) {
-    return partitions().stream().filter(wanted).toList();
+  List<Partition> partitions(Predicate<Partition> filter) {
+    return partitions().stream().filter(filter).toList();
   }
 
   /**
@@ -148,7 +148,7 @@ record KafkaState(
    */
   boolean hasUnusableFiles() {
     return KnownError.match("kafka", clientError, word -> "").stream()
-        .anyMatch(cause -> cause.rule().equals(CertificateProblems.UNUSABLE));
+        .anyMatch(cause -> cause.rule().equals(CertificateProblems.UNUSABLE_CERTIFICATE_RULE));
   }
 
   /** Returns whether a broker has replicas and all of them are in sync. */

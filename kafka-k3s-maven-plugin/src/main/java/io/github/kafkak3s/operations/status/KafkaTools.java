@@ -24,7 +24,7 @@ record KafkaTools(CommittedManifests committed, ClusterQueries queries) {
   KafkaState query() {
     List<PodState> all;
     try {
-      all = committed.selectKafkaResources(StatusContext.read(queries.pods()).pods());
+      all = committed.selectKafkaPods(StatusContext.read(queries.pods()).pods());
     } catch (ClusterUnreachableException e) {
       return KafkaState.none();
     }

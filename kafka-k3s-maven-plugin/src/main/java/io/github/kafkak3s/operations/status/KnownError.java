@@ -40,9 +40,10 @@ record KnownError(Pattern pattern, YamlNode row) {
    * Returns the problem for the first known error that matches a message.
    *
    * @param source the component that produced the message, for example {@code kubelet}
-   * @param words resolves the {@code {placeholders}} in the entry
+   * @param placeholders resolves the {@code {placeholders}} in the entry
    */
-  static Optional<Problem> match(String source, String message, UnaryOperator<String> words) {
+  static Optional<Problem> match(
+      String source, String message, UnaryOperator<String> placeholders) {
     for (KnownError error : ALL.get(source)) {
       Matcher sign = error.pattern.matcher(message);
       if (sign.find()) {
@@ -55,7 +56,7 @@ record KnownError(Pattern pattern, YamlNode row) {
             .toList();
         String what = error.row.textAt("what");
         return Optional.of(
-            createProblem(what.isEmpty() ? "{message}" : what, error.row, values, words));
+            createProblem(what.isEmpty() ? "{message}" : what, error.row, values, placeholders));
       }
     }
     return Optional.empty();
@@ -76,18 +77,18 @@ record KnownError(Pattern pattern, YamlNode row) {
   /**
    * Creates a problem from an entry in {@code errors.yaml} or {@code causes.yaml}.
    *
-   * @param what the template for the problem's cause
+   * @param causeTemplate the template for the problem's cause
    */
   static Problem createProblem(
-      String what, YamlNode row, List<?> values, UnaryOperator<String> words) {
+      String causeTemplate, YamlNode row, List<?> values, UnaryOperator<String> placeholders) {
     String help = row.textAt("help");
-    return Problem.error(expand(what, values, words))
-        .help(expand(help, values, words))
-        .rule(row.textAt("rule"))
+    return Problem.error(expand(causeTemplate, values, placeholders))
+        .withHelp(expand(help, values, placeholders))
+        .withRule(row.textAt("rule"))
         .withQuotedValues(PLACEHOLDER
-            .matcher(what)
+            .matcher(causeTemplate)
             .results()
-            .map(each -> expand(each.group(), values, words))
+            .map(each -> expand(each.group(), values, placeholders))
             .toList())
         .with(row.textsAt("traits").stream().map(Trait::valueOf))
         .with(PLACEHOLDER
@@ -98,13 +99,13 @@ record KnownError(Pattern pattern, YamlNode row) {
   }
 
   /** Expands {@code $1} to {@code $9} and the {@code {placeholders}} in a template. */
-  static String expand(String text, List<?> values, UnaryOperator<String> words) {
+  static String expand(String text, List<?> values, UnaryOperator<String> placeholders) {
     return PLACEHOLDER
         .matcher(text)
         .replaceAll(each -> Matcher.quoteReplacement(
             each.group(1) == null
                 ? substituteValues(values, each.group())
-                : words.apply(substituteValues(values, each.group(1)))));
+                : placeholders.apply(substituteValues(values, each.group(1)))));
   }
 
   private static String substituteValues(List<?> values, String text) {

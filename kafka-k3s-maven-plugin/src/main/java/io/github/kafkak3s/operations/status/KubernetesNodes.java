@@ -62,8 +62,8 @@ record KubernetesNodes(LiveObjects objects) {
     return namesOfMatchingNodes(node -> PodState.isConditionTrue(node, pressure));
   }
 
-  private List<String> namesOfMatchingNodes(Predicate<K8sObject> wanted) {
-    return objects.ofKind("Node").stream().filter(wanted).map(K8sObject::name).toList();
+  private List<String> namesOfMatchingNodes(Predicate<K8sObject> filter) {
+    return objects.ofKind("Node").stream().filter(filter).map(K8sObject::name).toList();
   }
 
   /** Returns the allocatable {@code memory} or {@code cpu} of the largest Kubernetes node. */
@@ -116,13 +116,14 @@ record KubernetesNodes(LiveObjects objects) {
    * Returns whether two Kubernetes nodes are the same machine. Machines cloned from one image share
    * a machine id, so the IP address or the system UUID must match as well.
    */
-  private static boolean isSameMachine(K8sObject one, K8sObject other) {
+  private static boolean isSameMachine(K8sObject first, K8sObject second) {
     Predicate<String> shares = field -> {
-      String value = one.node().textAt("status", "nodeInfo", field);
-      return !value.isEmpty() && value.equals(other.node().textAt("status", "nodeInfo", field));
+      String value = first.node().textAt("status", "nodeInfo", field);
+      return !value.isEmpty() && value.equals(second.node().textAt("status", "nodeInfo", field));
     };
     return shares.test("machineID")
-        && (shares.test("systemUUID") || !Collections.disjoint(addresses(one), addresses(other)));
+        && (shares.test("systemUUID")
+            || !Collections.disjoint(addresses(first), addresses(second)));
   }
 
   private static List<String> addresses(K8sObject node) {

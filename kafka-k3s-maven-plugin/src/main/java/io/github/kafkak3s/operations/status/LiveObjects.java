@@ -54,7 +54,7 @@ final class LiveObjects {
     K8sObject object = new K8sObject(node);
     if (object.is("Event")) {
       Event event = Event.of(node);
-      events.computeIfAbsent(event.about(), uid -> new ArrayList<>()).add(event);
+      events.computeIfAbsent(event.involvedUid(), uid -> new ArrayList<>()).add(event);
       return;
     }
     objects.add(object);

@@ -45,11 +45,11 @@ record MissingObjectProblems(StatusContext context) {
     return Optional.empty();
   }
 
-  private static String canonicalKind(String word) {
+  private static String canonicalKind(String kindName) {
     return Stream.of(KINDS.split("\\|"))
-        .filter(word::equalsIgnoreCase)
+        .filter(kindName::equalsIgnoreCase)
         .findFirst()
-        .orElse(word);
+        .orElse(kindName);
   }
 
   Problem diagnoseMissingObject(String kind, String name) {

@@ -21,7 +21,7 @@ record MissingPodProblems(StatusContext context) {
   private Optional<Problem> diagnoseWorkload(Workload committed, K8sObject workload) {
     int wanted = LiveObjects.replicas(workload);
     if (wanted == 0 && context.committed().replicas(committed, workload) > 0) {
-      String effect = context.committed().selectKafkaResources().contains(committed)
+      String effect = context.committed().kafkaWorkloads().contains(committed)
           ? ", so that Kafka does not run"
           : "";
       return Optional.of(Causes.of(context, "scaled to 0", workload.displayName(), effect)
@@ -49,16 +49,16 @@ record MissingPodProblems(StatusContext context) {
         .flatMap(maker -> findRejectionMessage(maker).stream())
         .findFirst()
         .map(message -> explainRejection(message)
-            .seen(message)
+            .withEvidence(message)
             .withPods(List.of(workload.displayName()), "cannot create pods"));
   }
 
-  private Optional<String> findRejectionMessage(K8sObject maker) {
+  private Optional<String> findRejectionMessage(K8sObject owner) {
     return context
         .live()
-        .findLatestEvent(maker, "FailedCreate")
+        .findLatestEvent(owner, "FailedCreate")
         .map(Event::message)
-        .or(() -> PodState.conditionMessage(maker, "ReplicaFailure"));
+        .or(() -> PodState.conditionMessage(owner, "ReplicaFailure"));
   }
 
   private Problem explainRejection(String message) {
@@ -74,7 +74,7 @@ record MissingPodProblems(StatusContext context) {
         .namespace()
         .filter(each -> each.node().textAt("status", "phase").equals("Terminating"))
         .map(each -> explainRejection("being terminated")
-            .seen(each.node().itemsAt("status", "conditions").stream()
+            .withEvidence(each.node().itemsAt("status", "conditions").stream()
                 .filter(condition -> condition.textAt("status").equals("True"))
                 .map(condition -> condition.textAt("message"))));
   }

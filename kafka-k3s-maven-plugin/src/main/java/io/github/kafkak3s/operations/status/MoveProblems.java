@@ -55,7 +55,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
     boolean isExpected = moves.isActive()
         || context
             .provisionerPods()
-            .anyMatch(pod -> !context.isOlder(pod.readySince(), START_MINUTES));
+            .anyMatch(pod -> !context.isOlderThan(pod.readySince(), START_MINUTES));
     return Optional.of(
         isExpected
             ? Causes.of(context, "moving", moves.describeProgress())
@@ -115,7 +115,7 @@ record MoveProblems(StatusContext context, KafkaState kafka, Moves moves) {
     Problem problem = Causes.of(context, "still registered", brokers, commands);
     return Optional.of(
         kafka.brokers().isEmpty()
-            ? problem.seen(
+            ? problem.withEvidence(
                 "inferred from the observers of the quorum, because brokers.txt was not saved")
             : problem);
   }

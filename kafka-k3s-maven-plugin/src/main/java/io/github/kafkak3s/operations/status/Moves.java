@@ -93,10 +93,11 @@ final class Moves {
    * Returns whether a candidate broker has disk space for a partition. Like the provisioner, it
    * considers only racks without a replica of the partition, if there are any.
    */
-  private boolean hasRoom(Partition partition, List<Integer> kept, List<Integer> candidates) {
+  private boolean hasRoom(
+      Partition partition, List<Integer> keptReplicas, List<Integer> candidates) {
     List<Integer> inNewRacks = candidates.stream()
-        .filter(id ->
-            rack(id).isEmpty() || kept.stream().noneMatch(other -> rack(other).equals(rack(id))))
+        .filter(id -> rack(id).isEmpty()
+            || keptReplicas.stream().noneMatch(other -> rack(other).equals(rack(id))))
         .toList();
     return (inNewRacks.isEmpty() ? candidates : inNewRacks)
         .stream().anyMatch(id -> kafka.logDirs().hasRoom(id, partition));

@@ -135,12 +135,14 @@ record NetworkProblems(StatusContext context) {
    * because there the Secret name or a short address may refer to another cluster with the same
    * name.
    */
-  private boolean isClient(PodState pod, Service service, List<K8sObject> others) {
+  private boolean isClient(
+      PodState pod, Service service, List<K8sObject> objectsInOtherNamespaces) {
     String name = context.committed().name().replaceFirst(".*/", "");
     String users = context.committed().userSecretPrefix();
     boolean isHere = isInKafkaNamespace(pod.object());
     boolean isOurSecret = isHere
-        || others.stream().noneMatch(each -> name.equals(each.labels().get(KafkaCluster.LABEL)));
+        || objectsInOtherNamespaces.stream()
+            .noneMatch(each -> name.equals(each.labels().get(KafkaCluster.LABEL)));
     String domain =
         "(\\." + Pattern.quote(namespace()) + "(\\.svc[\\w.-]*)?)" + (isHere ? "?" : "");
     Pattern address =
@@ -201,7 +203,7 @@ record NetworkProblems(StatusContext context) {
       boolean isOurs =
           context.committed().isGenerated() && isCommitted(block.policy().object());
       return isOurs && block.direction().equals("ingress")
-          ? problem.help(add + CommittedManifests.APPLY_EDIT)
+          ? problem.withHelp(add + CommittedManifests.APPLY_EDIT)
           : problem;
     });
   }
@@ -257,8 +259,8 @@ record NetworkProblems(StatusContext context) {
           // Ignore request timeouts if Kafka did not answer the status query either, because the
           // Kafka nodes may only be overloaded.
           .filter(
-              line -> kafka.leader().isPresent() || !line.found().group(2).startsWith("request"))
-          .map(line -> context.committed().nameOf(Integer.parseInt(line.found().group(1))))
+              line -> kafka.leader().isPresent() || !line.match().group(2).startsWith("request"))
+          .map(line -> context.committed().nameOf(Integer.parseInt(line.match().group(1))))
           .filter(
               target -> !target.equals(pod.name()) && PodState.names(settled).contains(target))
           .forEach(
@@ -272,7 +274,8 @@ record NetworkProblems(StatusContext context) {
         .reduce(Problem::merge);
   }
 
-  private Problem createBlockedTrafficProblem(Block block, String what) {
-    return Causes.of(context, "blocked", block.policy().object().name(), what, block.direction());
+  private Problem createBlockedTrafficProblem(Block block, String description) {
+    return Causes.of(
+        context, "blocked", block.policy().object().name(), description, block.direction());
   }
 }

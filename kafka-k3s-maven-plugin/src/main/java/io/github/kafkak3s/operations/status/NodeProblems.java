@@ -26,7 +26,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
       } else if (down.get(node).stream().allMatch(this::isInSync)) {
         problems.add(Causes.of(context, "silent K3s", node)
             .withPods(down.remove(node))
-            .seen(context.nodes().readyMessage(node)));
+            .withEvidence(context.nodes().readyMessage(node)));
       }
     }
     if (!down.isEmpty()) {
@@ -43,9 +43,9 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
   }
 
   /** Returns the matching unready pods, grouped by Kubernetes node. */
-  private Map<String, List<String>> unreadyPodsByNode(Predicate<PodState> wanted) {
+  private Map<String, List<String>> unreadyPodsByNode(Predicate<PodState> filter) {
     Map<String, List<String>> byNode = new TreeMap<>();
-    for (PodState pod : context.pods(each -> !each.isReady() && wanted.test(each))) {
+    for (PodState pod : context.pods(each -> !each.isReady() && filter.test(each))) {
       String node = context.nodeOf(pod).orElse("");
       byNode.computeIfAbsent(node, key -> new ArrayList<>()).add(pod.name());
     }
@@ -66,7 +66,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
     String subject = Placeholders.nodesWithVerb(nodes, "does", "do");
     return List.of(Causes.of(context, "unreachable node", subject)
         .withPods(PodState.names(pods))
-        .seen(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
+        .withEvidence(pods.stream().map(pod -> kafka.unreachable().get(pod.name()))));
   }
 
   private List<Problem> diagnoseEvictions() {
@@ -85,7 +85,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
       if (!evicted.isEmpty()) {
         problems.add(problem
             .withPods(PodState.names(evicted), "cannot run there")
-            .seen(evicted.get(0).statusField("message")));
+            .withEvidence(evicted.get(0).statusField("message")));
       } else if (!ready.isEmpty()) {
         problems.add(problem.withSeverity(Severity.WARNING).withPods(ready, "may be evicted"));
       }
@@ -109,7 +109,7 @@ record NodeProblems(StatusContext context, KafkaState kafka) {
             isOne ? "it" : "one of them",
             isDeleted ? ". Until then, deleted pods are stuck in Terminating" : "",
             isOne ? "it is" : "they are")
-        .seen(names.stream().map(context.nodes()::readyMessage));
+        .withEvidence(names.stream().map(context.nodes()::readyMessage));
   }
 
   /** Returns whether a broker is still in sync, which proves that it is running. */

@@ -25,7 +25,8 @@ final class ObjectComparison {
   private static final Set<String> PARTS = Set.of("spec", "data", "binaryData");
 
   /** The merge keys that identify list items. */
-  private static final List<String> KEYS = List.of("name", "mountPath", "containerPort", "port");
+  private static final List<String> MERGE_KEYS =
+      List.of("name", "mountPath", "containerPort", "port");
 
   /** The fields whose values may be shown, because they are short and never secret. */
   private static final Set<String> SHOWN_FIELDS =
@@ -46,14 +47,14 @@ final class ObjectComparison {
    * @param catalogue the catalogue of Kafka settings, used to hide password values
    */
   static List<FieldDifference> of(
-      K8sObject committed, YamlNode other, Optional<OptionCatalogue> catalogue) {
+      K8sObject committed, YamlNode otherVersion, Optional<OptionCatalogue> catalogue) {
     ObjectComparison comparison = new ObjectComparison(committed, catalogue);
     for (YamlMap.Entry part : committed.node().entries()) {
       if (PARTS.contains(part.name())) {
-        comparison.compare(List.of(part.name()), part.value(), other.at(part.name()));
+        comparison.compare(List.of(part.name()), part.value(), otherVersion.at(part.name()));
       }
     }
-    if (committed.is("ConfigMap") && other.at("data") instanceof YamlMap data) {
+    if (committed.is("ConfigMap") && otherVersion.at("data") instanceof YamlMap data) {
       data.byName().keySet().stream()
           .filter(key -> committed.node().at("data", key) == null)
           .forEach(key -> comparison.add(List.of(key), "there", ""));
@@ -80,7 +81,7 @@ final class ObjectComparison {
   }
 
   private void compareLists(List<String> path, List<YamlNode> expected, List<YamlNode> live) {
-    for (String key : KEYS) {
+    for (String key : MERGE_KEYS) {
       Map<String, YamlNode> expectedItems = indexBy(key, expected);
       Map<String, YamlNode> liveItems = indexBy(key, live);
       if (expectedItems.size() == expected.size() && liveItems.size() == live.size()) {

@@ -11,7 +11,7 @@ import java.util.List;
  *     the ISR
  * @param adding the replicas that a running reassignment adds
  * @param removing the replicas that a running reassignment removes
- * @param minimum {@code min.insync.replicas}, which Kafka caps at the number of replicas
+ * @param minIsr {@code min.insync.replicas}, which Kafka caps at the number of replicas
  */
 record Partition(
     String topic,
@@ -22,7 +22,7 @@ record Partition(
     List<Integer> eligible,
     List<Integer> adding,
     List<Integer> removing,
-    int minimum) {
+    int minIsr) {
 
   /**
    * Returns the replicas that have fallen behind, excluding new replicas that a running
@@ -43,7 +43,7 @@ record Partition(
   }
 
   boolean isReadOnly() {
-    return hasLeader && inSync.size() < Math.min(minimum, replicas.size());
+    return hasLeader && inSync.size() < Math.min(minIsr, replicas.size());
   }
 
   boolean isMoving() {

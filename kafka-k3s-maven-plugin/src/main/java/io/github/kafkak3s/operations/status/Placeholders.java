@@ -66,8 +66,8 @@ record Placeholders(StatusContext context) {
    * Returns the start of a sentence about Kubernetes nodes, with the singular or plural verb as
    * needed, such as {@code Nodes a and b are}.
    */
-  static String nodesWithVerb(List<String> nodes, String one, String several) {
+  static String nodesWithVerb(List<String> nodes, String singularVerb, String pluralVerb) {
     return (nodes.isEmpty() ? "A node" : Phrase.nounWithNames("Node", nodes)) + " "
-        + (nodes.size() > 1 ? several : one);
+        + (nodes.size() > 1 ? pluralVerb : singularVerb);
   }
 }

@@ -77,7 +77,7 @@ record PodDeletion(StatusContext context) {
   String rollingRestartAdvice() {
     String restart = context.committed().isGenerated()
         ? "set restart to a new value" + CommittedManifests.APPLY_EDIT
-        : context.committed().selectKafkaResources().stream()
+        : context.committed().kafkaWorkloads().stream()
             .map(each -> restartCommand(each.object()))
             .collect(Collectors.joining("; "));
     return context.pods().stream()
@@ -110,7 +110,7 @@ record PodDeletion(StatusContext context) {
         .isPresent();
     if (context.pods().stream().allMatch(PodState::reloadsCertificates)) {
       return (isRenewed ? "the Secret is renewed; wait" : "renew it")
-          + CertificateProblems.NO_RESTART;
+          + CertificateProblems.NO_RESTART_HINT;
     }
     Instant end = expiry.orElse(Instant.MAX);
     Instant renewed = context.pods(pod -> isBroker(pod) && pod.isServing()).stream()
@@ -151,8 +151,9 @@ record PodDeletion(StatusContext context) {
     if (workload
         .filter(each -> !pod.hasOldRevision(each) && !outdatedPods(each).isEmpty())
         .isPresent()) {
-      return problem.help(problem.help() + ". If the last commit caused it, revert that. Delete no"
-          + " other pod meanwhile: it would get the same revision");
+      return problem.withHelp(
+          problem.help() + ". If the last commit caused it, revert that. Delete no"
+              + " other pod meanwhile: it would get the same revision");
     }
     // Warn about the impact of restarting the pod with the highest ordinal, because Kubernetes
     // updates that pod first, even if other pods are not ready.
@@ -163,8 +164,8 @@ record PodDeletion(StatusContext context) {
             && problem.has(Trait.EDITS_MANIFESTS)
             && context.committed().isGenerated())
         .flatMap(last -> deletionImpact(last)
-            .map(loss -> problem.help(problem.help() + ". The rolling update stops " + last.name()
-                + " first, and until it is back " + loss)))
+            .map(loss -> problem.withHelp(problem.help() + ". The rolling update stops "
+                + last.name() + " first, and until it is back " + loss)))
         .orElse(problem);
   }
 
@@ -182,7 +183,7 @@ record PodDeletion(StatusContext context) {
       return Optional.empty();
     }
     boolean isStarting = pod.runningContainer().isPresent()
-        ? !context.isOlder(pod.runningSince(), START_MINUTES)
+        ? !context.isOlderThan(pod.runningSince(), START_MINUTES)
         : context.isNew(pod.object(), START_MINUTES);
     boolean isWell = context.warnings(context.log(pod)).stream()
         .allMatch(each -> KnownError.mayBeTransient("kafka", each));
@@ -213,7 +214,7 @@ record PodDeletion(StatusContext context) {
         pod,
         (each, id) -> each.inSync().contains(id)
             && !each.outOfSyncReplicas().isEmpty()
-            && each.inSync().size() <= each.minimum());
+            && each.inSync().size() <= each.minIsr());
     if (!needed.isEmpty()) {
       return Optional.of("too few replicas of " + Phrase.of(needed) + " are in sync");
     }
@@ -250,7 +251,7 @@ record PodDeletion(StatusContext context) {
     boolean isNeeded = controllers.size() <= 2 && controllers.contains(pod.name())
         || !matchingPartitionNames(
                 pod,
-                (each, id) -> each.inSync().contains(id) && each.inSync().size() <= each.minimum())
+                (each, id) -> each.inSync().contains(id) && each.inSync().size() <= each.minIsr())
             .isEmpty();
     return pod.isServing() && isNeeded ? ". Clients cannot write until it is back" : "";
   }

@@ -45,8 +45,8 @@ record PodProblems(StatusContext context) {
       Optional<Termination> end = container
           .lastTermination()
           .filter(Termination::isFailure)
-          .filter(each -> !context.isOlder(each.time(), 60));
-      boolean isRecurring = container.restarts() >= ContainerState.MANY_RESTARTS
+          .filter(each -> !context.isOlderThan(each.finishedAt(), 60));
+      boolean isRecurring = container.restarts() >= ContainerState.PERSISTENT_FAILURE_RESTARTS
           || end.map(each -> each.reason().equals("OOMKilled")).orElse(false);
       if (!container.isInit() && end.isPresent() && isRecurring) {
         return diagnoseContainerFailure(pod, container, end.get())
@@ -66,25 +66,26 @@ record PodProblems(StatusContext context) {
    * recovered.
    */
   private Optional<Problem> diagnoseContainerFailure(
-      PodState pod, ContainerState container, Termination end) {
+      PodState pod, ContainerState container, Termination termination) {
     if (container.hasOutlivedFailure(context.time())) {
       return Optional.empty();
     }
-    Problem problem = new ProcessProblems(context).diagnoseFailure(pod, container, end);
-    boolean isReplaced = Stream.concat(problem.facts().quoted().stream(), problem.seen().stream())
-            .anyMatch(FailureLog::isTlsError)
-        && context.hasNewerCertificate(pod, end);
-    if (!problem.rule().equals(CertificateProblems.UNUSABLE) && !isReplaced) {
+    Problem problem = new ProcessProblems(context).diagnoseFailure(pod, container, termination);
+    boolean isReplaced =
+        Stream.concat(problem.facts().quoted().stream(), problem.evidence().stream())
+                .anyMatch(FailureLog::isTlsError)
+            && context.hasNewerCertificate(pod, termination);
+    if (!problem.rule().equals(CertificateProblems.UNUSABLE_CERTIFICATE_RULE) && !isReplaced) {
       return Optional.of(problem);
     }
     // After several restarts, Kafka's CLI tools see a version of the Secret that is at least as new
     // as the version that made Kafka fail. If the tools can connect, the Secret has been corrected.
     boolean isCorrected = isReplaced
-        || container.restarts() >= ContainerState.MANY_RESTARTS
+        || container.restarts() >= ContainerState.PERSISTENT_FAILURE_RESTARTS
             && context.kafka().leader().isPresent()
             && pod.requiredObjects("Secret").size() == 1;
     boolean isStarting = isCorrected && container.runningSince().isPresent();
-    if (pod.isReady() || isStarting || context.log(pod).hasReachedQuorum()) {
+    if (pod.isReady() || isStarting || context.log(pod).hasLoggedRaftTransition()) {
       return Optional.empty();
     }
     if (!isCorrected) {
@@ -92,7 +93,7 @@ record PodProblems(StatusContext context) {
     }
     String delete = new PodDeletion(context).safeDeletionAdvice(List.of(pod));
     return Optional.of(Causes.of(context, "corrected Secret", delete)
-        .seen(end.time().orElse(Instant.MIN), problem.what()));
+        .withEvidence(termination.finishedAt().orElse(Instant.MIN), problem.cause()));
   }
 
   private static Problem withPod(PodState pod, Problem problem, String effect) {
@@ -118,7 +119,7 @@ record PodProblems(StatusContext context) {
     return KnownError.match("node", message, context::placeholderValue)
         .orElseGet(() ->
             Causes.of(context, "stopped", reason.isEmpty() ? "" : ": " + reason, pod.nodeName()))
-        .seen(message);
+        .withEvidence(message);
   }
 
   private Problem diagnosePodSetup(PodState pod) {
@@ -172,8 +173,8 @@ record PodProblems(StatusContext context) {
         : "Init container " + container.name() + " is still running";
     return Causes.of(context, "init container", what, pod.name(), container.name())
         .withSeverity(
-            context.isOlder(container.runningSince(), 5) ? Severity.WARNING : Severity.INFO)
-        .seen(last);
+            context.isOlderThan(container.runningSince(), 5) ? Severity.WARNING : Severity.INFO)
+        .withEvidence(last);
   }
 
   private Problem diagnoseFailingReadiness(PodState pod) {
@@ -182,7 +183,7 @@ record PodProblems(StatusContext context) {
         .findFirst()
         .map(container -> new ProcessProblems(context).diagnoseUnreadyContainer(pod, container))
         .orElseGet(() -> Problem.warning("All containers are ready, but the pod is not")
-            .seen(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
+            .withEvidence(PodState.conditionMessage(pod.object(), "Ready").orElse("")));
     String but = problem.isInfo() ? "should not be stopped yet" : "cannot get in sync";
     return withPod(
         pod,

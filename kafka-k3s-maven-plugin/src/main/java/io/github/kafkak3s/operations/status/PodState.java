@@ -22,11 +22,11 @@ record PodState(K8sObject object, List<ContainerState> containers) {
   }
 
   private static void addContainerStates(
-      K8sObject pod, String field, boolean isInit, List<ContainerState> to) {
+      K8sObject pod, String field, boolean isInit, List<ContainerState> states) {
     for (YamlMap status : pod.node().mapsAt("status", field)) {
       String name = status.textAt("name");
       String policy = containerSpecField(pod, name, "restartPolicy");
-      to.add(new ContainerState(name, isInit, isInit && policy.equals("Always"), status));
+      states.add(new ContainerState(name, isInit, isInit && policy.equals("Always"), status));
     }
   }
 

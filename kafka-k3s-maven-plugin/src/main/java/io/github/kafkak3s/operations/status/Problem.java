@@ -12,20 +12,20 @@ import java.util.stream.Stream;
 /**
  * A problem in the running cluster.
  *
- * @param what the cause, as a sentence without a final period; identical for all affected pods
+ * @param cause the cause, as a sentence without a final period; identical for all affected pods
  * @param pods the affected pods
  * @param effect the consequence, as a sentence fragment that follows the pod names
- * @param seen the Kubernetes or Kafka messages that are evidence of the problem
+ * @param evidence the Kubernetes or Kafka messages that are evidence of the problem
  * @param help the suggested fix
  * @param rule the id of the lint rule that detects the cause at build time, or empty
  * @param facts the machine-readable details, so that code never has to parse the problem's text
  */
 public record Problem(
     Severity severity,
-    String what,
+    String cause,
     List<String> pods,
     String effect,
-    List<String> seen,
+    List<String> evidence,
     String help,
     String rule,
     Facts facts) {
@@ -43,15 +43,15 @@ public record Problem(
 
   public Problem {
     pods = List.copyOf(pods);
-    seen = List.copyOf(seen);
+    evidence = List.copyOf(evidence);
   }
 
-  static Problem error(String what) {
-    return new Problem(Severity.ERROR, what, List.of(), "", List.of(), "", "", Facts.NONE);
+  static Problem error(String cause) {
+    return new Problem(Severity.ERROR, cause, List.of(), "", List.of(), "", "", Facts.NONE);
   }
 
-  static Problem warning(String what) {
-    return error(what).withSeverity(Severity.WARNING);
+  static Problem warning(String cause) {
+    return error(cause).withSeverity(Severity.WARNING);
   }
 
   boolean isError() {
@@ -66,67 +66,68 @@ public record Problem(
     return severity.compareTo(other) <= 0;
   }
 
-  Problem withSeverity(Severity other) {
-    return new Problem(other, what, pods, effect, seen, help, rule, facts);
+  Problem withSeverity(Severity newSeverity) {
+    return new Problem(newSeverity, cause, pods, effect, evidence, help, rule, facts);
   }
 
   /** Returns a copy with the given affected pods and their effect, such as {@code cannot start}. */
   Problem withPods(List<String> names, String newEffect) {
-    return new Problem(severity, what, names, newEffect, seen, help, rule, facts);
+    return new Problem(severity, cause, names, newEffect, evidence, help, rule, facts);
   }
 
   Problem withPods(List<String> names) {
     return withPods(names, effect);
   }
 
-  Problem effect(String newEffect) {
+  Problem withEffect(String newEffect) {
     return withPods(pods, newEffect);
   }
 
-  Problem seen(Event event) {
-    return seen(event.time(), event.message());
+  Problem withEvidence(Event event) {
+    return withEvidence(event.time(), event.message());
   }
 
   /** Returns a copy with a timestamped message added as evidence. */
-  Problem seen(Instant time, String words) {
-    return time.equals(Instant.MIN) || words.isBlank()
-        ? seen(words)
-        : seen(Times.format(time) + ": " + words.strip());
+  Problem withEvidence(Instant time, String message) {
+    return time.equals(Instant.MIN) || message.isBlank()
+        ? withEvidence(message)
+        : withEvidence(Times.format(time) + ": " + message.strip());
   }
 
   /**
    * Returns a copy with a Kubernetes or Kafka message added as evidence, unless the cause already
    * quotes it.
    */
-  Problem seen(String words) {
-    List<String> more = new ArrayList<>(seen);
-    for (String line : words.strip().split("\\R")) {
+  Problem withEvidence(String message) {
+    List<String> more = new ArrayList<>(evidence);
+    for (String line : message.strip().split("\\R")) {
       String shown = escapeAndTruncate(line);
-      if (!shown.isEmpty() && !more.contains(shown) && !what.contains(shown)) {
+      if (!shown.isEmpty() && !more.contains(shown) && !cause.contains(shown)) {
         more.add(shown);
       }
     }
-    return new Problem(severity, what, pods, effect, more, help, rule, facts);
+    return new Problem(severity, cause, pods, effect, more, help, rule, facts);
   }
 
-  Problem seen(Stream<String> messages) {
-    return seen(String.join("\n", messages.toList()));
+  Problem withEvidence(Stream<String> messages) {
+    return withEvidence(String.join("\n", messages.toList()));
   }
 
-  Problem help(String todo) {
-    return new Problem(severity, what, pods, effect, seen, todo, rule, facts);
+  Problem withHelp(String newHelp) {
+    return new Problem(severity, cause, pods, effect, evidence, newHelp, rule, facts);
   }
 
-  Problem rule(String id) {
-    return new Problem(severity, what, pods, effect, seen, help, id, facts);
+  Problem withRule(String id) {
+    return new Problem(severity, cause, pods, effect, evidence, help, id, facts);
   }
 
   boolean has(Trait trait) {
     return facts.traits().contains(trait);
   }
 
-  Problem with(Stream<Trait> more) {
-    Set<Trait> traits = Stream.concat(facts.traits().stream(), more).collect(Collectors.toSet());
+  Problem with(Stream<Trait> additionalTraits) {
+    Set<Trait> traits =
+        Stream.concat(facts.traits().stream(), additionalTraits).collect(Collectors.toSet());
     return with(new Facts(traits, facts.quoted(), facts.drift()));
   }
 
@@ -134,8 +135,8 @@ public record Problem(
     return with(Stream.of(trait));
   }
 
-  private Problem with(Facts other) {
-    return new Problem(severity, what, pods, effect, seen, help, rule, other);
+  private Problem with(Facts newFacts) {
+    return new Problem(severity, cause, pods, effect, evidence, help, rule, newFacts);
   }
 
   Problem withQuotedValues(List<String> values) {
@@ -168,19 +169,19 @@ public record Problem(
   /**
    * Merges two reports of the same problem, combining their pods and keeping the higher severity.
    */
-  Problem merge(Problem same) {
+  Problem merge(Problem duplicate) {
     List<String> all =
-        Stream.concat(pods.stream(), same.pods.stream()).distinct().toList();
-    return (isAsSevereAs(same.severity) ? this : same).withPods(all, effect);
+        Stream.concat(pods.stream(), duplicate.pods.stream()).distinct().toList();
+    return (isAsSevereAs(duplicate.severity) ? this : duplicate).withPods(all, effect);
   }
 
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add(Texts.escapeInvisible(what));
+    lines.add(Texts.escapeInvisible(cause));
     if (!pods.isEmpty() && !effect.isEmpty()) {
       lines.add("  happens: " + Texts.escapeInvisible(Phrase.of(pods) + " " + effect));
     }
-    seen.forEach(words -> lines.add("  seen: " + words));
+    evidence.forEach(words -> lines.add("  seen: " + words));
     if (!help.isEmpty()) {
       lines.add("  help: " + Texts.escapeInvisible(help));
     }

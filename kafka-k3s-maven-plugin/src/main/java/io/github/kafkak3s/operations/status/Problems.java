@@ -70,7 +70,7 @@ final class Problems {
   /** Returns the problems with duplicates merged and info-level problems last. */
   List<Problem> all() {
     Map<String, Problem> byText = new LinkedHashMap<>();
-    found.forEach(each -> byText.merge(each.what(), each, Problem::merge));
+    found.forEach(each -> byText.merge(each.cause(), each, Problem::merge));
     List<Problem> all = new ArrayList<>(byText.values());
     all.sort(Comparator.comparing(Problem::isInfo));
     return all;

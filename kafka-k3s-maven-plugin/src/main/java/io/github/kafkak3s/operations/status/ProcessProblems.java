@@ -27,41 +27,42 @@ record ProcessProblems(StatusContext context) {
   private static final Pattern SETTING_NAME = Pattern.compile("[a-z]+(\\.[a-z]+)+");
 
   /** Returns why a process failed. */
-  Problem diagnoseFailure(PodState pod, ContainerState container, Termination end) {
-    if (end.reason().equals("OOMKilled")) {
+  Problem diagnoseFailure(PodState pod, ContainerState container, Termination termination) {
+    if (termination.reason().equals("OOMKilled")) {
       return diagnoseOomKill(pod, container);
     }
-    if (end.reason().equals("StartError") || end.reason().equals("ContainerCannotRun")) {
-      return new StartProblems(context).diagnoseStartFailure(pod, container, end.message());
+    if (termination.reason().equals("StartError")
+        || termination.reason().equals("ContainerCannotRun")) {
+      return new StartProblems(context).diagnoseStartFailure(pod, container, termination.message());
     }
     FailureLog log = failureLog(pod, container);
     Optional<String> reason =
-        log.findFailureReason().or(() -> new FailureLog(end.message()).findFailureReason());
+        log.findFailureReason().or(() -> new FailureLog(termination.message()).findFailureReason());
     Optional<Problem> warning = context.warnings(log).stream()
         .findFirst()
         .map(words -> diagnoseLoggedWarning(pod, container, words).withSeverity(Severity.ERROR));
-    boolean isKilled = end.exitCode() == 137 || end.exitCode() == 143;
+    boolean isKilled = termination.exitCode() == 137 || termination.exitCode() == 143;
     Optional<Problem> probe = isKilled ? diagnoseProbeKill(pod, container) : Optional.empty();
     if (probe.isPresent()) {
       // Prefer a logged warning as the cause, because a process that is waiting for its peers fails
       // its probe however long the probe timeout is.
       return warning
-          .map(cause -> context.lastProbe(pod).map(cause::seen).orElse(cause))
-          .orElseGet(() -> reason.map(probe.get()::seen).orElse(probe.get()));
+          .map(cause -> context.lastProbe(pod).map(cause::withEvidence).orElse(cause))
+          .orElseGet(() -> reason.map(probe.get()::withEvidence).orElse(probe.get()));
     }
     if (reason.isPresent() && FailureLog.isQuorumFailure(reason.get())) {
-      return warning.orElseGet(() -> Causes.of(context, "cannot join")).seen(reason.get());
+      return warning.orElseGet(() -> Causes.of(context, "cannot join")).withEvidence(reason.get());
     }
-    String message = end.message().strip();
+    String message = termination.message().strip();
     if (reason.isPresent() || !message.isEmpty()) {
       return diagnoseFailure(pod, container, reason.orElse(message));
     }
-    if (end.exitCode() == 137) {
+    if (termination.exitCode() == 137) {
       return Causes.of(context, "killed", container.name(), pod.nodeName());
     }
     String last =
         log.lastLine().map(line -> ": " + Problem.escapeAndTruncate(line)).orElse("");
-    return Causes.of(context, "exit", pod.name(), container.name(), end.exitCode(), last);
+    return Causes.of(context, "exit", pod.name(), container.name(), termination.exitCode(), last);
   }
 
   private Problem diagnoseFailure(PodState pod, ContainerState container, String reason) {
@@ -81,19 +82,19 @@ record ProcessProblems(StatusContext context) {
   /**
    * Returns the problem that explains a Kafka log message.
    *
-   * @param effect the text to put before the log message if the cause is unknown
-   * @param log the kubectl arguments that print the full log
+   * @param messagePrefix the text to put before the log message if the cause is unknown
+   * @param logArguments the kubectl arguments that print the full log
    */
   Problem explainLogMessage(
-      PodState pod, String container, String reason, String effect, String log) {
+      PodState pod, String container, String reason, String messagePrefix, String logArguments) {
     String text =
-        effect + Problem.escapeAndTruncate(reason.replaceFirst("^requirement failed: ", ""));
-    String arguments = log + pod.name() + (container.isEmpty() ? "" : " -c " + container);
+        messagePrefix + Problem.escapeAndTruncate(reason.replaceFirst("^requirement failed: ", ""));
+    String arguments = logArguments + pod.name() + (container.isEmpty() ? "" : " -c " + container);
     String unknown = mentionsKafkaSetting(pod, reason) ? "wrong setting" : "unknown error";
     return diagnoseMissingService(reason)
         .or(() -> new ErrorContext(context, pod, container).explain("kafka", reason, text))
         .orElseGet(() -> Causes.of(context, unknown, text, arguments))
-        .seen(reason);
+        .withEvidence(reason);
   }
 
   private boolean mentionsKafkaSetting(PodState pod, String reason) {
@@ -130,7 +131,7 @@ record ProcessProblems(StatusContext context) {
         .findFirst()
         .map(message -> message.contains("startup") ? "startup" : "liveness")
         .map(probe -> Causes.of(context, "killed by a probe", container.name(), probe))
-        .map(problem -> context.lastProbe(pod).map(problem::seen).orElse(problem));
+        .map(problem -> context.lastProbe(pod).map(problem::withEvidence).orElse(problem));
   }
 
   /** Returns why a running container is not ready. */
@@ -151,7 +152,7 @@ record ProcessProblems(StatusContext context) {
     if (!log.hasStarted()) {
       return Causes.of(context, log.isRecovering() ? "Kafka recovers" : "Kafka starts", pod.name())
           .withSeverity(
-              context.isOlder(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
+              context.isOlderThan(container.runningSince(), 15) ? Severity.WARNING : Severity.INFO);
     }
     // Ignore probe failures from before Kafka started.
     Instant started = log.startTime().filter(start::isBefore).orElse(start);
@@ -177,7 +178,7 @@ record ProcessProblems(StatusContext context) {
 
   /** Returns the pods where Kafka has run long enough to connect to its peers. */
   List<PodState> podsPastStartup() {
-    return context.pods(pod -> context.isOlder(pod.runningSince(), CONNECT_MINUTES));
+    return context.pods(pod -> context.isOlderThan(pod.runningSince(), CONNECT_MINUTES));
   }
 
   /**
@@ -190,14 +191,14 @@ record ProcessProblems(StatusContext context) {
       return Causes.of(context, "out of sync", pod.name(), copying.group(1));
     }
     if (isProbeTimeout(probe)) {
-      return Causes.of(context, "probe timeout").seen(probe);
+      return Causes.of(context, "probe timeout").withEvidence(probe);
     }
     Matcher silent = NO_RESPONSE.matcher(probe.message());
     return silent.find()
         ? explainLogMessage(
                 pod, container.name(), silent.group(1), "New clients cannot connect: ", "logs ")
             .withSeverity(Severity.WARNING)
-        : Causes.of(context, "failing probe").seen(probe);
+        : Causes.of(context, "failing probe").withEvidence(probe);
   }
 
   /** Returns whether a probe timed out. */

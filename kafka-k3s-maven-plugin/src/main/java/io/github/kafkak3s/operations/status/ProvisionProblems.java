@@ -68,7 +68,7 @@ record ProvisionProblems(StatusContext context) {
     if (PodState.isConditionTrue(job, "Failed")) {
       return Optional.of(
           Causes.of(context, "failed Job", job.name(), reason.map(": "::concat).orElse(""))
-              .seen(PodState.conditionMessage(job, "Failed").orElseThrow()));
+              .withEvidence(PodState.conditionMessage(job, "Failed").orElseThrow()));
     }
     if (pods.isEmpty()) {
       return new MissingPodProblems(context).diagnoseRejectedPods(job);
@@ -108,8 +108,8 @@ record ProvisionProblems(StatusContext context) {
             && Times.of(later, "status", "startTime").map(end.get()::isBefore).orElse(false))
         .findFirst()
         .map(later -> Causes.of(context, "reverted Job", job.name(), later.name())
-            .seen(job.name() + " completed " + Times.format(end) + ", " + later.name() + " started "
-                + Times.format(Times.of(later, "status", "startTime"))));
+            .withEvidence(job.name() + " completed " + Times.format(end) + ", " + later.name()
+                + " started " + Times.format(Times.of(later, "status", "startTime"))));
   }
 
   /** Returns the ConfigMaps that a Job mounts. Their names end in a hash of the desired state. */

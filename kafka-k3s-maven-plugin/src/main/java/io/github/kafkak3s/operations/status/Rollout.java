@@ -129,13 +129,13 @@ public final class Rollout {
    */
   private List<String> listPendingResources(LiveObjects live) {
     List<String> missing = new ArrayList<>();
-    for (Workload workload : committed.selectKafkaResources()) {
+    for (Workload workload : committed.kafkaWorkloads()) {
       K8sObject object = workload.object();
       Optional<K8sObject> found = live.find(object);
       if (found.isEmpty()) {
         missing.add(object.displayName() + " (does not exist)");
       } else if (object.is("StatefulSet") || object.is("Deployment")) {
-        addPods(live, workload, found.get(), missing);
+        addPendingPods(live, workload, found.get(), missing);
       }
     }
     if (missing.isEmpty()) {
@@ -152,8 +152,7 @@ public final class Rollout {
    * user acts, which {@link Status} reports.
    */
   private Optional<String> unfinishedMove() {
-    if (committed.selectKafkaResources().stream()
-        .allMatch(each -> Workload.isStopped(each.object()))) {
+    if (committed.kafkaWorkloads().stream().allMatch(each -> Workload.isStopped(each.object()))) {
       return Optional.empty();
     }
     KafkaState state = kafka.get();
@@ -211,14 +210,15 @@ public final class Rollout {
         >= readIntField(workload, "metadata", "generation");
   }
 
-  private void addPods(LiveObjects live, Workload workload, K8sObject found, List<String> missing) {
-    int replicas = committed.replicas(workload, found);
-    List<PodState> pods = live.podsOf(found);
+  private void addPendingPods(
+      LiveObjects live, Workload workload, K8sObject liveWorkload, List<String> missing) {
+    int replicas = committed.replicas(workload, liveWorkload);
+    List<PodState> pods = live.podsOf(liveWorkload);
     pods.stream()
-        .filter(pod -> !pod.isReady() || pod.hasOldRevision(found))
+        .filter(pod -> !pod.isReady() || pod.hasOldRevision(liveWorkload))
         .forEach(pod -> missing.add(pod.name() + (pod.isReady() ? " (old revision)" : "")));
-    if (missing.isEmpty() && (pods.size() < replicas || !isObserved(found))) {
-      missing.add(found.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
+    if (missing.isEmpty() && (pods.size() < replicas || !isObserved(liveWorkload))) {
+      missing.add(liveWorkload.displayName() + " (" + pods.size() + " of " + replicas + " pods)");
     }
   }
 

@@ -23,19 +23,19 @@ record SchedulingProblems(StatusContext context) {
       return Causes.of(context, context.isNew(pod.object(), 1) ? "new pod" : "no scheduler");
     }
     if (condition.get().textAt("reason").equals("SchedulingGated")) {
-      return Causes.of(context, "scheduling gate").seen(message);
+      return Causes.of(context, "scheduling gate").withEvidence(message);
     }
     // Drop the part of the message about preemption.
     String nodes = message.replaceFirst("(?s)\\.? (no new claims to deallocate|preemption:).*", "");
     if (nodes.contains("persistentvolumeclaim") && nodes.contains("not found")) {
-      return new VolumeProblems(context).diagnoseDeletedPvc(pod).seen(nodes);
+      return new VolumeProblems(context).diagnoseDeletedPvc(pod).withEvidence(nodes);
     }
     String reasons =
         context.nodeOf(pod).map(node -> withoutOtherNodes(nodes, node)).orElse(nodes);
     return KnownError.match("node", reasons, context::placeholderValue)
         .or(() -> new ErrorContext(context, pod, "").explain("scheduler", reasons))
         .orElseThrow()
-        .seen(nodes);
+        .withEvidence(nodes);
   }
 
   /**

@@ -51,8 +51,10 @@ record StaleRevisions(StatusContext context) {
     }
     String delete = deletion.safeDeletionAdvice(List.of(pod));
     return problem.has(Trait.OF_POD_TEMPLATE)
-        ? Causes.of(context, "old revision", delete).withPods(problem.pods()).seen(problem.what())
-        : problem.help(problem.help() + ". If the new revision removes the cause, " + delete);
+        ? Causes.of(context, "old revision", delete)
+            .withPods(problem.pods())
+            .withEvidence(problem.cause())
+        : problem.withHelp(problem.help() + ". If the new revision removes the cause, " + delete);
   }
 
   /** Reports rolling updates that are in progress. */

@@ -43,12 +43,12 @@ record StartProblems(StatusContext context) {
     for (Event event : context.live().eventsOf(pod.object())) {
       if (PROGRESS.contains(event.reason())) {
         Problem starting = createPodStartingProblem(pod, true);
-        return event.reason().equals("Pulling") ? starting.seen(event) : starting;
+        return event.reason().equals("Pulling") ? starting.withEvidence(event) : starting;
       }
       if (FAILURES.contains(event.reason())
           && !IGNORED_MESSAGES.matcher(event.message()).find()) {
         return diagnoseStartFailure(pod, "", event.reason() + ": " + event.message())
-            .seen(event);
+            .withEvidence(event);
       }
     }
     return diagnoseWithoutEvents(pod);
@@ -56,7 +56,7 @@ record StartProblems(StatusContext context) {
 
   /** Returns why the container runtime does not create or start a container. */
   Problem diagnoseStartFailure(PodState pod, ContainerState container, String message) {
-    return diagnoseStartFailure(pod, container.name(), message).seen(message);
+    return diagnoseStartFailure(pod, container.name(), message).withEvidence(message);
   }
 
   private Problem diagnoseStartFailure(PodState pod, String container, String message) {
@@ -90,8 +90,8 @@ record StartProblems(StatusContext context) {
     String reason = secret.isPresent() ? secret.get().reason() : container.waitingReason();
     return subject
         .explain("registry", reason + ": " + error.replace(subject.image(), ""))
-        .map(each -> subject.image().contains("/bitnami/") ? each.rule("KK4013") : each)
-        .map(each -> each.seen(error).with(Trait.OF_POD_TEMPLATE));
+        .map(each -> subject.image().contains("/bitnami/") ? each.withRule("KK4013") : each)
+        .map(each -> each.withEvidence(error).with(Trait.OF_POD_TEMPLATE));
   }
 
   /**
@@ -105,7 +105,7 @@ record StartProblems(StatusContext context) {
       }
     }
     List<String> secrets = pod.requiredObjects("Secret");
-    boolean isYoung = !context.isOlder(pod.lastTransitionTime("PodScheduled"), 2);
+    boolean isYoung = !context.isOlderThan(pod.lastTransitionTime("PodScheduled"), 2);
     if (secrets.isEmpty() || isYoung) {
       return createPodStartingProblem(pod, isYoung);
     }

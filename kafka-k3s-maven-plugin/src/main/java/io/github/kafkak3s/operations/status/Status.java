@@ -41,7 +41,7 @@ public record Status(List<Problem> problems, String summary) {
       throws ClusterUnreachableException {
     Instant firstLine = Instant.now().plus(FIRST_LINE_DELAY);
     StatusContext context = StatusContext.of(committed, queries, answers -> {
-      if (!Background.endsWithin(FIRST_LINE_DELAY, answers)) {
+      if (!Background.completesWithin(FIRST_LINE_DELAY, answers)) {
         lines.accept(committed.name() + ": waiting for the API server, at most "
             + Kubectl.TIMEOUT.toSeconds() + " s");
       }
@@ -49,7 +49,7 @@ public record Status(List<Problem> problems, String summary) {
     // Compute the drift while the Kafka query is still running.
     Differences differences = Differences.of(context);
     boolean isEarly =
-        Background.endsWithin(Duration.between(Instant.now(), firstLine), context.tools());
+        Background.completesWithin(Duration.between(Instant.now(), firstLine), context.tools());
     String source = queries.source();
     long ready = context.pods(PodState::isReady).size();
     // Use the larger count as the total, because more pods can be ready than the committed
@@ -136,7 +136,7 @@ public record Status(List<Problem> problems, String summary) {
   }
 
   private static int expectedPodCount(StatusContext context) {
-    return context.committed().selectKafkaResources().stream()
+    return context.committed().kafkaWorkloads().stream()
         .mapToInt(workload -> context
             .live()
             .find(workload.object())

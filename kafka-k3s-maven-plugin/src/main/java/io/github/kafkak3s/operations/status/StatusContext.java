@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * @param certificate a pod's PEM certificate and its certificate reload state; empty if the
  *     cert-manager Certificate provides enough information
  * @param queries the client for additional queries that only some diagnoses need
- * @param denied the error output from listing the namespace's objects, which names any forbidden
- *     kinds
+ * @param listingError the error output from listing the namespace's objects, which names any
+ *     forbidden kinds
  * @param errors the errors of incomplete queries, such as a missing permission
  */
 record StatusContext(
@@ -46,18 +46,20 @@ record StatusContext(
     CompletableFuture<QueryResult> certificate,
     ClusterQueries queries,
     Instant time,
-    String denied,
+    String listingError,
     List<String> errors) {
   /**
    * Queries the cluster and waits for the API server's responses. The Kafka query continues in the
    * background.
    *
-   * @param begun a callback that is invoked once the API server queries have started, with a future
-   *     for their completion
+   * @param onQueriesStarted a callback that is invoked once the API server queries have started,
+   *     with a future for their completion
    * @throws ClusterUnreachableException if the cluster does not respond
    */
   static StatusContext of(
-      CommittedManifests committed, ClusterQueries queries, Consumer<CompletableFuture<?>> begun)
+      CommittedManifests committed,
+      ClusterQueries queries,
+      Consumer<CompletableFuture<?>> onQueriesStarted)
       throws ClusterUnreachableException {
     CompletableFuture<KafkaState> tools = Background.run(new KafkaTools(committed, queries)::query);
     CompletableFuture<QueryResult> namespace = Background.run(queries::namespaceObjects);
@@ -66,7 +68,7 @@ record StatusContext(
     CompletableFuture<QueryResult> certificates = committed.hasKind("Certificate")
         ? Background.run(queries::certificates)
         : CompletableFuture.completedFuture(QueryResult.failure(""));
-    begun.accept(CompletableFuture.allOf(namespace, cluster, dns, certificates));
+    onQueriesStarted.accept(CompletableFuture.allOf(namespace, cluster, dns, certificates));
     QueryResult objects = namespace.join();
     LiveObjects live = read(objects);
     Logs logs = new Logs(queries);
@@ -137,7 +139,7 @@ record StatusContext(
    */
   boolean isMissing(String kind, String name) {
     return live.find(kind, name).isEmpty()
-        && !denied.contains("cannot list resource \""
+        && !listingError.contains("cannot list resource \""
             + kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie")
             + "s\"");
   }
@@ -148,8 +150,7 @@ record StatusContext(
    */
   boolean isStopped() {
     return pods().stream().allMatch(PodState::isTerminating)
-        && committed.selectKafkaResources().stream()
-            .allMatch(each -> Workload.isStopped(each.object()));
+        && committed.kafkaWorkloads().stream().allMatch(each -> Workload.isStopped(each.object()));
   }
 
   KafkaState kafka() {
@@ -193,15 +194,15 @@ record StatusContext(
 
   /** Returns the pods that run Kafka. */
   List<PodState> pods() {
-    return committed.selectKafkaResources(live.pods());
+    return committed.selectKafkaPods(live.pods());
   }
 
-  List<PodState> pods(Predicate<PodState> wanted) {
-    return pods().stream().filter(wanted).toList();
+  List<PodState> pods(Predicate<PodState> filter) {
+    return pods().stream().filter(filter).toList();
   }
 
-  List<String> podNames(Predicate<PodState> wanted) {
-    return PodState.names(pods(wanted));
+  List<String> podNames(Predicate<PodState> filter) {
+    return PodState.names(pods(filter));
   }
 
   Optional<K8sObject> workloadOf(PodState pod) {
@@ -253,7 +254,7 @@ record StatusContext(
   boolean hasNewerCertificate(PodState pod, Termination failure) {
     List<CertificateInUse> all = certificatesInUse();
     Instant created = Times.of(pod.object(), "metadata", "creationTimestamp").orElse(Instant.MIN);
-    Instant failed = failure.start().or(failure::time).orElse(time);
+    Instant failed = failure.startedAt().or(failure::finishedAt).orElse(time);
     return !kafka().hasTlsError()
         && all.stream().allMatch(each -> each.refusal().isEmpty() && each.end().isAfter(time))
         && all.stream()
@@ -267,14 +268,14 @@ record StatusContext(
   }
 
   /** Returns whether a time is known and more than the given number of minutes ago. */
-  boolean isOlder(Optional<Instant> since, int minutes) {
+  boolean isOlderThan(Optional<Instant> since, int minutes) {
     return since.filter(time.minusSeconds(60L * minutes)::isAfter).isPresent();
   }
 
   /** Returns whether an object was created within the given number of minutes. */
   boolean isNew(K8sObject object, int minutes) {
     Optional<Instant> created = Times.of(object, "metadata", "creationTimestamp");
-    return created.isPresent() && !isOlder(created, minutes);
+    return created.isPresent() && !isOlderThan(created, minutes);
   }
 
   /** Returns the most recent start time of any Kafka process. */
@@ -304,7 +305,7 @@ record StatusContext(
    * includes the grace period.
    */
   boolean isOverdue(PodState pod) {
-    return isOlder(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);
+    return isOlderThan(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);
   }
 
   /** Returns the last failed probe of a pod. */
@@ -337,7 +338,7 @@ record StatusContext(
   }
 
   /** Resolves a {@code {placeholder}} from {@code errors.yaml} that does not depend on a pod. */
-  String placeholderValue(String word) {
-    return new Placeholders(this).resolve(word);
+  String placeholderValue(String placeholder) {
+    return new Placeholders(this).resolve(placeholder);
   }
 }

@@ -48,12 +48,12 @@ final class Times {
   }
 
   /** Formats a duration like {@code 40 s}, {@code 12 min} or {@code 3 h 5 min}, rounding down. */
-  static String format(Duration time) {
-    if (time.toMinutes() < 2) {
-      return time.toSeconds() + " s";
+  static String format(Duration duration) {
+    if (duration.toMinutes() < 2) {
+      return duration.toSeconds() + " s";
     }
-    return time.toHours() < 2
-        ? time.toMinutes() + " min"
-        : time.toHours() + " h " + time.toMinutesPart() + " min";
+    return duration.toHours() < 2
+        ? duration.toMinutes() + " min"
+        : duration.toHours() + " h " + duration.toMinutesPart() + " min";
   }
 }

@@ -47,7 +47,8 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
       String subject =
           Phrase.nounWithNames("topic", missing) + (missing.size() == 1 ? " does" : " do");
       Problem problem = Causes.of(context, "missing topic", subject, provisionerRerunCommand());
-      problems.add(0, backups.helpForMissingTopics(missing).map(problem::help).orElse(problem));
+      problems.add(
+          0, backups.helpForMissingTopics(missing).map(problem::withHelp).orElse(problem));
     }
     return problems;
   }
@@ -136,7 +137,7 @@ record TopicProblems(StatusContext context, Topics topics, Moves moves, Backups 
     Set<String> created = new HashSet<>();
     Set<String> emptied = new TreeSet<>();
     log.matchesSince(context.time().minus(LOOKBACK), REPLICA_EVENT)
-        .map(FailureLog.Line::found)
+        .map(FailureLog.Line::match)
         .forEachOrdered(event -> {
           if (event.group(1) != null) {
             created.add(event.group(1));

@@ -80,16 +80,18 @@ record VolumeProblems(StatusContext context) {
     if (isAbsent) {
       String others = classes.isEmpty() ? "" : "; the cluster has " + Phrase.of(classes);
       return Optional.of(Causes.of(context, "unknown class", name, others, cleanupCommands(name))
-          .seen(message));
+          .withEvidence(message));
     }
     if (message.contains("no storage class is set")) {
-      return Optional.of(Causes.of(context, "no class", cleanupCommands(name)).seen(message));
+      return Optional.of(
+          Causes.of(context, "no class", cleanupCommands(name)).withEvidence(message));
     }
     String log = name.equals("local-path")
         ? ": kubectl -n kube-system logs deployment/local-path-provisioner"
         : "";
     if (failed.isPresent()) {
-      return Optional.of(Causes.of(context, "failing provisioner", name, log).seen(message));
+      return Optional.of(
+          Causes.of(context, "failing provisioner", name, log).withEvidence(message));
     }
     Optional<Event> begun = findPendingPvcEvent(name, "Provisioning");
     Optional<Event> waiting = findPendingPvcEvent(name, "ExternalProvisioning");
@@ -97,7 +99,9 @@ record VolumeProblems(StatusContext context) {
     if (begun.isEmpty() && waiting.isEmpty() && provisioner.isEmpty()) {
       return Optional.empty();
     }
-    if (begun.isPresent() ? !context.isOlder(begun.map(Event::time), 2) : context.isNew(claim, 1)) {
+    if (begun.isPresent()
+        ? !context.isOlderThan(begun.map(Event::time), 2)
+        : context.isNew(claim, 1)) {
       return Optional.of(Causes.of(context, "provisioning", name, log));
     }
     String who = (provisioner + " of storage class " + name).strip();
@@ -106,6 +110,6 @@ record VolumeProblems(StatusContext context) {
         Causes.of(context, begun.isPresent() ? "hanging provisioner" : absent, who, log);
     Optional<Event> event = begun.or(() -> waiting);
     return Optional.of(
-        problem.seen(event.stream().map(each -> claim.name() + ": " + each.message())));
+        problem.withEvidence(event.stream().map(each -> claim.name() + ": " + each.message())));
   }
 }

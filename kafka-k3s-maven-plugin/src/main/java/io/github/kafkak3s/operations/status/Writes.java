@@ -11,8 +11,8 @@ import java.util.List;
  *     running
  */
 record Writes(boolean isOutage, String text) {
-  private static final String YES = "clients can write";
-  private static final String NO = "clients cannot write";
+  private static final String CAN_WRITE = "clients can write";
+  private static final String CANNOT_WRITE = "clients cannot write";
   private static final String CONNECTED = "only connected clients can write: ";
 
   static Writes of(StatusContext context) {
@@ -24,11 +24,11 @@ record Writes(boolean isOutage, String text) {
     if (context.isStopped()) {
       return new Writes(
           false,
-          NO + ": the cluster " + (context.pods().isEmpty() ? "is stopped" : "stops")
+          CANNOT_WRITE + ": the cluster " + (context.pods().isEmpty() ? "is stopped" : "stops")
               + ", as committed");
     }
     if (down == brokers.size()) {
-      return outage(NO + ": no broker runs");
+      return outage(CANNOT_WRITE + ": no broker runs");
     }
     if (context.dnsProblem().isPresent()) {
       return outage(CONNECTED + "host names do not resolve");
@@ -40,8 +40,9 @@ record Writes(boolean isOutage, String text) {
     int blocked =
         kafka.partitions(each -> !each.hasLeader() || each.isReadOnly()).size();
     return blocked == 0
-        ? new Writes(false, YES)
-        : outage(NO + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
+        ? new Writes(false, CAN_WRITE)
+        : outage(CANNOT_WRITE
+            + (blocked == all ? "" : " to %s of %s partitions".formatted(blocked, all)));
   }
 
   /**
@@ -60,11 +61,14 @@ record Writes(boolean isOutage, String text) {
       // Without an active controller the ISR cannot shrink, so writes succeed only while every
       // broker is running.
       String why = ": the controller quorum has no " + (hasMajority ? "leader" : "majority");
-      return down == 0 ? new Writes(false, YES + " until a broker stops" + why) : outage(NO + why);
+      return down == 0
+          ? new Writes(false, CAN_WRITE + " until a broker stops" + why)
+          : outage(CANNOT_WRITE + why);
     }
     int minimum = intSetting(brokers.get(0), "min.insync.replicas");
     if (brokers.size() - down < minimum && down > 0) {
-      return outage(NO + " with acks=all: " + down + " of " + brokers.size() + " brokers are down");
+      return outage(
+          CANNOT_WRITE + " with acks=all: " + down + " of " + brokers.size() + " brokers are down");
     }
     // The number of brokers that can be down while partitions with default settings accept writes.
     int spare = intSetting(brokers.get(0), "default.replication.factor") - minimum;
@@ -75,7 +79,9 @@ record Writes(boolean isOutage, String text) {
         kafka.clientError().isEmpty() ? "has not answered" : "rejected a new connection";
     return new Writes(
         false,
-        (arePodsConclusive ? YES + ", as far as the pods show" : "unknown whether " + YES)
+        (arePodsConclusive
+                ? CAN_WRITE + ", as far as the pods show"
+                : "unknown whether " + CAN_WRITE)
             + (isOfTools ? " (Kafka's tools cannot use the Secret)" : " (Kafka " + answer + ")"));
   }
 

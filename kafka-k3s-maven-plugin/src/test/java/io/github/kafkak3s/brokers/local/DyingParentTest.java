@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads the command lines of processes")
 @Tag("slow")
 class DyingParentTest {
-  private static final long SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   @TempDir
   Path directory;
@@ -61,12 +61,12 @@ class DyingParentTest {
         new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), false));
   }
 
-  private static void awaitLine(BufferedReader out, String start) throws IOException {
+  private static void awaitLine(BufferedReader out, String prefix) throws IOException {
     String line = out.readLine();
-    while (line != null && !line.startsWith(start)) {
+    while (line != null && !line.startsWith(prefix)) {
       line = out.readLine();
     }
-    assertTrue(line != null, "no line " + start);
+    assertTrue(line != null, "no line " + prefix);
   }
 
   private static boolean hasChildRunning(Process parent, String mainClass) {
@@ -80,7 +80,7 @@ class DyingParentTest {
   }
 
   private static void await(Predicate<Process> condition, Process parent) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!condition.test(parent)) {
       assertTrue(
           parent.isAlive() && System.nanoTime() < end, "the parent did not reach this phase");
@@ -91,7 +91,7 @@ class DyingParentTest {
   /**
    * Kills the parent in the given phase and asserts that its children exit and release their port.
    */
-  private void assertChildrenExitWithParent(String moment, boolean isSigkill) throws Exception {
+  private void assertChildrenExitWithParent(String phase, boolean isSigkill) throws Exception {
     Process parent = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
@@ -107,10 +107,10 @@ class DyingParentTest {
           line != null && line.startsWith("prepared "),
           () -> read(directory.resolve("parent.log")));
       int port = Integer.parseInt(line.substring(line.lastIndexOf(':') + 1));
-      switch (moment) {
+      switch (phase) {
         case "format" -> await(process -> hasChildRunning(process, "StorageTool"), parent);
         case "start" -> await(process -> hasChildRunning(process, "kafka.Kafka"), parent);
-        default -> awaitLine(out, moment);
+        default -> awaitLine(out, phase);
       }
       List<ProcessHandle> children = parent.descendants().toList();
       assertFalse(children.isEmpty());
@@ -119,9 +119,9 @@ class DyingParentTest {
       } else {
         parent.toHandle().destroy();
       }
-      assertTrue(parent.waitFor(SECONDS, TimeUnit.SECONDS));
+      assertTrue(parent.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
       for (ProcessHandle child : children) {
-        child.onExit().get(SECONDS, TimeUnit.SECONDS);
+        child.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
       assertTrue(Loopback.isFree("127.0.0.1", port), "port " + port + " is taken");
     } finally {

@@ -31,13 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
 @Tag("slow")
 class FormatScriptTest {
-  private static final String FORMED = "bootstrap=false\n";
+  private static final String BOOTSTRAP_DISABLED = "bootstrap=false\n";
 
   /**
    * The last Kafka release for which the format script relies only on {@code format.policy} to
    * decide whether an empty controller disk may be formatted.
    */
-  private static final String BY_POLICY = "4.0.2";
+  private static final String POLICY_ONLY_RELEASE = "4.0.2";
 
   @TempDir
   Path directory;
@@ -47,7 +47,7 @@ class FormatScriptTest {
   }
 
   /** A pod's format script and input files, rewritten to use local paths. */
-  private final class Init {
+  private final class InitContainer {
     private final Shell shell;
     private final String pod;
     private final Path script;
@@ -57,8 +57,8 @@ class FormatScriptTest {
     private final Path message = directory.resolve("termination-log");
 
     /** Prepares the script, with {@code tool} as the stub for {@code kafka-storage}. */
-    Init(Shell shell, String caseName, String pod, String tool) throws IOException {
-      this(shell, caseName, BY_POLICY, pod, tool, "exit 9");
+    InitContainer(Shell shell, String caseName, String pod, String tool) throws IOException {
+      this(shell, caseName, POLICY_ONLY_RELEASE, pod, tool, "exit 9");
     }
 
     /**
@@ -68,7 +68,8 @@ class FormatScriptTest {
      * @param program the shell code that replaces the empty-disk check, which queries the other
      *     controllers
      */
-    Init(Shell shell, String caseName, String release, String pod, String tool, String program)
+    InitContainer(
+        Shell shell, String caseName, String release, String pod, String tool, String program)
         throws IOException {
       this.shell = shell;
       this.pod = pod;
@@ -128,8 +129,8 @@ class FormatScriptTest {
       assertFalse(Files.exists(message));
     }
 
-    void assertRefuses(String text) throws Exception {
-      Files.writeString(policy, text);
+    void assertRefuses(String policyText) throws Exception {
+      Files.writeString(policy, policyText);
       String said = run();
       assertTrue(said.startsWith("1 " + pod + " has an empty metadata disk"), said);
       assertTrue(said.contains("spec.reformat"), "suggests a fix: " + said);
@@ -140,17 +141,17 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void formatsAnEmptyControllerDiskOnlyUntilTheClusterHasFormed(Shell shell) throws Exception {
-    Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
+    InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "echo \"$@\"");
     init.assertFormats();
-    init.assertRefuses(FORMED);
-    init.assertRefuses(FORMED + "reformat=kafka-2\n");
-    init.assertRefuses(FORMED + "reformat=kafka-10\n");
-    init.assertRefuses(FORMED + "reformat=my-kafka-1\n");
-    Files.writeString(init.policy, FORMED + "reformat=kafka-2\nreformat=kafka-1\n");
+    init.assertRefuses(BOOTSTRAP_DISABLED);
+    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=kafka-2\n");
+    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=kafka-10\n");
+    init.assertRefuses(BOOTSTRAP_DISABLED + "reformat=my-kafka-1\n");
+    Files.writeString(init.policy, BOOTSTRAP_DISABLED + "reformat=kafka-2\nreformat=kafka-1\n");
     init.assertFormats();
     Files.delete(init.policy);
     assertTrue(init.run().startsWith("1 "), "without a policy nothing is formatted");
-    Files.writeString(init.policy, FORMED);
+    Files.writeString(init.policy, BOOTSTRAP_DISABLED);
     Files.createDirectories(init.metaPropertiesFile("data").resolveSibling("__cluster_metadata-0"));
     Files.writeString(init.metaPropertiesFile("data"), "formatted");
     init.assertFormats();
@@ -159,8 +160,8 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void controllerRunsEmptyDiskCheckUntilFormatted(Shell shell) throws Exception {
-    Init init =
-        new Init(shell, "three-combined", "4.3.1", "kafka-1", "echo \"$@\"", "echo asks \"$@\"");
+    InitContainer init = new InitContainer(
+        shell, "three-combined", "4.3.1", "kafka-1", "echo \"$@\"", "echo asks \"$@\"");
     Path metadata = init.metaPropertiesFile("data").resolveSibling("__cluster_metadata-0");
     String asks = "asks io.github.kafkak3s.node.EmptyDisk " + init.properties + " " + init.policy;
     assertTrue(init.run().startsWith("0 " + asks + "\nformat --ignore-formatted "));
@@ -171,10 +172,10 @@ class FormatScriptTest {
     Files.delete(permission);
     Files.delete(metadata);
 
-    Init failing =
-        new Init(shell, "three-combined", "4.3.1", "kafka-2", "echo \"$@\"", "echo failed; exit 1");
+    InitContainer failing = new InitContainer(
+        shell, "three-combined", "4.3.1", "kafka-2", "echo \"$@\"", "echo failed; exit 1");
     assertEquals("1 failed\n", failing.run());
-    Init broker = new Init(
+    InitContainer broker = new InitContainer(
         shell,
         "dedicated-3-3",
         "4.3.1",
@@ -187,7 +188,8 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void podKeepsConfigCopyUntilDiskIsReformatted(Shell shell) throws Exception {
-    Init init = new Init(shell, "three-combined", "kafka-1", "test ! -f \"$0.fails\"");
+    InitContainer init =
+        new InitContainer(shell, "three-combined", "kafka-1", "test ! -f \"$0.fails\"");
     Path copy = Files.createDirectories(directory.resolve("copy"));
     Path kept = copy.resolve("kafka-1.properties");
     Path failure = Files.createFile(init.script.resolveSibling("kafka-storage.fails"));
@@ -212,7 +214,7 @@ class FormatScriptTest {
   @MethodSource("shells")
   void refusesDiskWithDataFromAnotherInstallation(Shell shell) throws Exception {
     for (String directory : List.of("data", ".", "kafka-log1")) {
-      Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
+      InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "echo \"$@\"");
       Path other = init.disks
           .resolve("data")
           .resolve(directory)
@@ -231,7 +233,7 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void reusesExistingLogDirectoryOfSameNodeId(Shell shell) throws Exception {
-    Init init = new Init(shell, "taken-over", "kafka-1", "echo \"$@\"");
+    InitContainer init = new InitContainer(shell, "taken-over", "kafka-1", "echo \"$@\"");
     Path volume = init.disks.resolve("data");
     Files.createDirectories(volume.resolve("kafka-log2"));
     Files.writeString(volume.resolve("kafka-log2/meta.properties"), "node.id=2\n");
@@ -248,19 +250,21 @@ class FormatScriptTest {
   @ParameterizedTest
   @MethodSource("shells")
   void refusesZooKeeperDiskOnController(Shell shell) throws Exception {
-    Init init = new Init(shell, "three-combined", "kafka-1", "echo \"$@\"");
+    InitContainer init = new InitContainer(shell, "three-combined", "kafka-1", "echo \"$@\"");
     Files.createDirectories(init.metaPropertiesFile("data").resolveSibling("orders-0"));
     Files.writeString(init.metaPropertiesFile("data"), "version=0\nbroker.id=1\n");
-    init.assertRefuses(FORMED);
+    init.assertRefuses(BOOTSTRAP_DISABLED);
   }
 
   @ParameterizedTest
   @MethodSource("shells")
   void formatsAnEmptyBrokerDiskAtAnyTime(Shell shell) throws Exception {
-    Init broker = new Init(shell, "dedicated-3-3", "orders-brokers-b-0", "echo \"$@\"");
-    Files.writeString(broker.policy, FORMED);
+    InitContainer broker =
+        new InitContainer(shell, "dedicated-3-3", "orders-brokers-b-0", "echo \"$@\"");
+    Files.writeString(broker.policy, BOOTSTRAP_DISABLED);
     broker.assertFormats();
-    new Init(shell, "dedicated-3-3", "orders-controllers-0", "echo \"$@\"").assertRefuses(FORMED);
+    new InitContainer(shell, "dedicated-3-3", "orders-controllers-0", "echo \"$@\"")
+        .assertRefuses(BOOTSTRAP_DISABLED);
   }
 
   /**
@@ -269,11 +273,11 @@ class FormatScriptTest {
    */
   @Test
   void storageToolFormatsOnlyEmptyDisks() throws Exception {
-    try (BareMachine machine = BareMachine.of(BY_POLICY, List.of("kafka-0"))) {
+    try (BareMachine machine = BareMachine.of(POLICY_ONLY_RELEASE, List.of("kafka-0"))) {
       String tool = machine.command("-Xmx96m", "kafka.tools.StorageTool", List.of()).stream()
           .map(word -> "'" + word + "'")
           .collect(Collectors.joining(" ", "exec ", " \"$@\""));
-      Init init = new Init(Shell.SYSTEM, "jbod", "kafka-0", tool);
+      InitContainer init = new InitContainer(Shell.SYSTEM, "jbod", "kafka-0", tool);
       assertTrue(init.run().startsWith("0 "));
       String identity = Files.readString(init.metaPropertiesFile("data-0"));
       assertTrue(identity.contains("node.id=0"), identity);
@@ -282,7 +286,7 @@ class FormatScriptTest {
       // Simulate the directory that Kafka creates on its first start.
       Files.createDirectories(
           init.metaPropertiesFile("data-0").resolveSibling("__cluster_metadata-0"));
-      Files.writeString(init.policy, FORMED);
+      Files.writeString(init.policy, BOOTSTRAP_DISABLED);
       RunDirectory.delete(init.disks.resolve("data-1"));
       assertTrue(init.run().startsWith("0 "));
       assertTrue(Files.exists(init.metaPropertiesFile("data-1")), "a lost data disk is formatted");
@@ -296,7 +300,7 @@ class FormatScriptTest {
       assertEquals(identity, Files.readString(init.metaPropertiesFile("data-0")));
 
       RunDirectory.delete(init.disks.resolve("data-0"));
-      init.assertRefuses(FORMED);
+      init.assertRefuses(BOOTSTRAP_DISABLED);
     }
   }
 }

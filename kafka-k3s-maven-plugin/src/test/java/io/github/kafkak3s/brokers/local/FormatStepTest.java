@@ -53,8 +53,8 @@ class FormatStepTest {
               "bootstrap=false",
               "bootstrap=true until the pod has been formatted once",
               "the disks on this machine are new")),
-          cluster.replacements().stream()
-              .filter(each -> each.what().equals("format.policy"))
+          cluster.localChanges().stream()
+              .filter(each -> each.subject().equals("format.policy"))
               .toList());
       LocalPod pod = cluster.pods().get(1);
       PodPlan plan = pod.plan();
@@ -105,14 +105,14 @@ class FormatStepTest {
       assertEquals(
           List.of("kafka-0", "kafka-2"),
           cluster.pods().stream()
-              .filter(pod -> pod.plan().format().guard().isPresent())
+              .filter(pod -> pod.plan().format().refusalMessage().isPresent())
               .map(LocalPod::name)
               .toList());
     }
   }
 
-  private static Optional<String> format(PodPlan plan, ChildProcesses children, boolean isForming)
-      throws Exception {
-    return plan.format().run(children, plan.directory(), plan.disks(), plan.log(), isForming);
+  private static Optional<String> format(
+      PodPlan plan, ChildProcesses children, boolean isFirstFormat) throws Exception {
+    return plan.format().run(children, plan.directory(), plan.disks(), plan.log(), isFirstFormat);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the readiness probe script in the images' shells, with a stub for {@code kafka-topics}. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "runs the shells of the images")
 class InSyncScriptTest {
-  private static final String OTHERS = """
+  private static final String UNRELATED_PARTITIONS = """
       \tTopic: orders\tPartition: 0\tLeader: 7\tReplicas: 7,1,12\tIsr: 7,12\tElr: \tLastKnownElr:\s
       \tTopic: orders\tPartition: 1\tLeader: 12\tReplicas: 21,12,7\tIsr: 12,7
       \tTopic: big\tPartition: 2\tLeader: none\tReplicas: 2,1,7\tIsr: 1\tElr: N/A\tLastKnownElr: N/A
@@ -32,7 +32,7 @@ class InSyncScriptTest {
    * Lines of {@code kafka-topics} output in which node 2 is out of sync, as printed by Kafka 4.3.1,
    * by Kafka 3.9.2 and during a reassignment.
    */
-  private static final List<String> BEHIND = List.of(
+  private static final List<String> OUT_OF_SYNC_LINES = List.of(
       "\tTopic: a\tPartition: 0\tLeader: 7\tReplicas: 2,7,1\tIsr: 7,1\tElr: \tLastKnownElr: \n",
       "\tTopic: b\tPartition: 3\tLeader: 12\tReplicas: 12,2\tIsr: 12\tElr: N/A\tLastKnownElr: N/A\n",
       "\tTopic: c\tPartition: 9\tLeader: 1\tReplicas: 1,7,2\tIsr: 1,7\tAdding Replicas: 2"
@@ -79,10 +79,10 @@ class InSyncScriptTest {
       return this;
     }
 
-    void setProcessStartTime(int moment) throws IOException {
+    void setProcessStartTime(int startTime) throws IOException {
       Files.writeString(
           place.resolve("stat"),
-          "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(moment));
+          "1 (java) S 0 1 1 0 -1 4194560 9 8 7 6 5 4 3 2 20 0 80 0 %s 6 7".formatted(startTime));
     }
 
     void stubTool(String script) throws IOException {
@@ -120,11 +120,11 @@ class InSyncScriptTest {
   @MethodSource("shells")
   void countsOwnOutOfSyncReplicas(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
-    for (String line : BEHIND) {
-      pod.stubToolOutput(OTHERS + line);
+    for (String line : OUT_OF_SYNC_LINES) {
+      pod.stubToolOutput(UNRELATED_PARTITIONS + line);
       assertEquals("1 kafka-0 copies 1 of 3 partitions", pod.run(), line);
     }
-    pod.stubToolOutput(BEHIND.get(1) + OTHERS + BEHIND.get(0));
+    pod.stubToolOutput(OUT_OF_SYNC_LINES.get(1) + UNRELATED_PARTITIONS + OUT_OF_SYNC_LINES.get(0));
     assertEquals("1 kafka-0 copies 2 of 3 partitions", pod.run());
     assertEquals(
         "--command-config x --bootstrap-server kafka-0.kafka:9091 --describe"
@@ -136,7 +136,7 @@ class InSyncScriptTest {
   @MethodSource("shells")
   void cachesSuccessUntilKafkaRestarts(Shell shell) throws Exception {
     Pod pod = new Pod(shell).withReplicas();
-    pod.stubToolOutput(OTHERS);
+    pod.stubToolOutput(UNRELATED_PARTITIONS);
     assertEquals("0", pod.run());
     pod.stubTool("echo asked; exit 1");
     assertEquals("0", pod.run());

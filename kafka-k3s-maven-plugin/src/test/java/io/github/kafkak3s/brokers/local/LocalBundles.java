@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 
 /** Loads test bundles and the Kafka jars that the build resolved for them. */
 public final class LocalBundles {
-  private static final long SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   private LocalBundles() {}
 
@@ -98,7 +98,7 @@ public final class LocalBundles {
     all.add(Path.of("target/classes/io/github/kafkak3s/provision/provision.jar"));
     all.add(Path.of("target/classes/io/github/kafkak3s/node/node.jar"));
     all.add(Classpath.of(LocalBundles.class));
-    return new KafkaJars(jars.release(), all, jars.children(), jars.archives());
+    return new KafkaJars(jars.release(), all, jars.childClasses(), jars.archives());
   }
 
   /** Starts every pod of a cluster and waits until all are ready. */
@@ -119,7 +119,7 @@ public final class LocalBundles {
 
   /** Waits until a pod reaches a state, or fails with the pod's log on exit or timeout. */
   public static void await(LocalPod pod, State state) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     for (State now = pod.state(); now != state; now = pod.state()) {
       if (now == State.DOWN || System.nanoTime() > end) {
         throw new AssertionError(pod.name() + " is " + now + ", exit code " + pod.exitCode() + "\n"

@@ -46,8 +46,8 @@ class LocalClusterTest {
               "garbage collection log",
               "JVM options",
               "format step"),
-          cluster.replacements().stream().map(LocalChange::what).toList());
-      assertTrue(cluster.replacements().stream().allMatch(each -> each.pods().size() == 3));
+          cluster.localChanges().stream().map(LocalChange::subject).toList());
+      assertTrue(cluster.localChanges().stream().allMatch(each -> each.pods().size() == 3));
       assertEquals(
           List.of(
               "bootstrap.servers=kafka-0.kafka.kafka.svc.cluster.local:9092,"

@@ -88,7 +88,7 @@ class LocalPodTest {
 
   @Test
   void keepsExitCodeAndOutputAcrossRestarts() throws Exception {
-    withPod(FormatStep.NOTHING, "echo $GREETING; exit 7", pod -> {
+    withPod(FormatStep.NONE, "echo $GREETING; exit 7", pod -> {
       assertEquals("events-2", pod.name());
       assertEquals(2, pod.id());
       assertEquals(State.DOWN, pod.state());
@@ -171,7 +171,7 @@ class LocalPodTest {
 
   @Test
   void rejectsStartAndDiskLossWhileRunning() throws Exception {
-    withPod(FormatStep.NOTHING, "exec sleep 600", pod -> {
+    withPod(FormatStep.NONE, "exec sleep 600", pod -> {
       assertEquals(Optional.empty(), pod.start());
       assertTrue(pod.pid().isPresent());
       assertEquals(State.STARTING, pod.state());
@@ -187,7 +187,7 @@ class LocalPodTest {
   @Test
   void terminateSendsSigtermWithoutClosingStdin() throws Exception {
     String script = "trap 'echo asked; exit 3' TERM; echo ready; while :; do sleep 0.05; done";
-    withPod(FormatStep.NOTHING, script, pod -> {
+    withPod(FormatStep.NONE, script, pod -> {
       pod.start();
       while (!Files.readString(pod.log()).contains("ready")) {
         Thread.sleep(10);
@@ -201,7 +201,7 @@ class LocalPodTest {
 
   @Test
   void lastErrorsReturnsMostRecentErrorLines() throws Exception {
-    withPod(FormatStep.NOTHING, "exit 0", pod -> {
+    withPod(FormatStep.NONE, "exit 0", pod -> {
       StringBuilder log = new StringBuilder("[2026-01-01 00:00:00,000] INFO an ERROR word (x)\n");
       for (int i = 0; i < 7; i++) {
         log.append("[2026-01-01 00:00:0").append(i).append(",000] ERROR fault ").append(i);
@@ -219,14 +219,14 @@ class LocalPodTest {
   void lastErrorsReturnsOutputWhenJvmFailsToStart() throws Exception {
     String script =
         "echo; echo 'Error occurred during initialization of VM'; echo Too small; exit ";
-    withPod(FormatStep.NOTHING, script + 1, pod -> {
+    withPod(FormatStep.NONE, script + 1, pod -> {
       Files.writeString(pod.log(), "of an earlier start\n");
       pod.start();
       awaitDown(pod);
       assertEquals(
           List.of("Error occurred during initialization of VM", "Too small"), pod.lastErrors());
     });
-    withPod(FormatStep.NOTHING, script + 0, pod -> {
+    withPod(FormatStep.NONE, script + 0, pod -> {
       pod.start();
       awaitDown(pod);
       assertEquals(List.of(), pod.lastErrors(), "it has not failed");
@@ -235,7 +235,7 @@ class LocalPodTest {
 
   @Test
   void rejectsStartAfterClose() throws Exception {
-    PodPlan plan = plan(FormatStep.NOTHING, "echo started");
+    PodPlan plan = plan(FormatStep.NONE, "echo started");
     ChildProcesses children = new ChildProcesses();
     children.close();
     assertThrows(LocalException.class, new LocalPod(plan, children, disabledClassArchive())::start);

@@ -35,8 +35,8 @@ class LocalTokensTest {
         LocalBundles.jarsWithTests(LabBundles.RELEASE),
         new LocalSettings(run, Addressing.OWN_PORTS, Optional.empty(), true))) {
       assertTrue(
-          cluster.leftOut().stream().noneMatch(each -> each.contains("OAUTHBEARER")),
-          () -> cluster.leftOut().toString());
+          cluster.untestedParts().stream().noneMatch(each -> each.contains("OAUTHBEARER")),
+          () -> cluster.untestedParts().toString());
       LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
       while (!provisioner.isDone()) {
@@ -46,7 +46,7 @@ class LocalTokensTest {
       Path log = run.resolve("client.log");
       try (LabClient client = new LabClient(
           cluster.startChild(LabClientMain.class.getName(), "96m", List.of("", ""), log), log)) {
-        client.loadConfig(cluster.users().orElseThrow().resolve("shop.properties"));
+        client.loadConfig(cluster.userConfigDirectory().orElseThrow().resolve("shop.properties"));
         assertEquals(5, client.produce("orders.placed", 5));
         String refusal = client.expectFailure("produce", "orders.audit", "1");
         assertTrue(refusal.contains("TopicAuthorization"), refusal);

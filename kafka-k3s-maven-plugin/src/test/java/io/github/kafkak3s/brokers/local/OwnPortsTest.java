@@ -37,13 +37,13 @@ class OwnPortsTest {
   @TempDir
   Path directory;
 
-  private LocalCluster prepare(String golden, String release, boolean fold) throws Exception {
+  private LocalCluster prepare(String golden, String release, boolean singleNode) throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden(golden);
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jars(release),
-        new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), fold));
+        new LocalSettings(directory, Addressing.OWN_PORTS, Optional.empty(), singleNode));
   }
 
   private LocalCluster prepare(Path directory, String golden, String host, int port)
@@ -232,7 +232,7 @@ class OwnPortsTest {
       assertEquals(
           "pods orders-brokers-1, orders-brokers-2, orders-controllers-0, orders-controllers-1,"
               + " orders-controllers-2: orders-brokers-0 runs in place of all",
-          cluster.leftOut().get(0));
+          cluster.untestedParts().get(0));
       assertEquals("orders-brokers-0", pod.name());
       Map<String, String> options = options(pod.name());
       assertEquals("broker,controller", options.get("process.roles"));
@@ -244,9 +244,9 @@ class OwnPortsTest {
       assertEquals(
           pod.id() + "@127.0.0.1:" + listeners.get(2).port(),
           options.get("controller.quorum.voters"));
-      Set<String> copies = cluster.replacements().stream()
+      Set<String> copies = cluster.localChanges().stream()
           .filter(each -> each.to().equals("1"))
-          .map(LocalChange::what)
+          .map(LocalChange::subject)
           .collect(Collectors.toSet());
       assertEquals(
           Set.of(
@@ -261,9 +261,9 @@ class OwnPortsTest {
       copies.forEach(option -> assertEquals("1", options.get(option), option));
       assertEquals(
           List.of("one node runs in place of all"),
-          cluster.replacements().stream()
-              .filter(each -> each.what().equals("controller.quorum.voters"))
-              .map(LocalChange::why)
+          cluster.localChanges().stream()
+              .filter(each -> each.subject().equals("controller.quorum.voters"))
+              .map(LocalChange::reason)
               .toList());
     }
   }

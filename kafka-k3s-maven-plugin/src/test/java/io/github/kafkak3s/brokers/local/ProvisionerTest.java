@@ -54,8 +54,8 @@ class ProvisionerTest {
           bundle.workloads().stream().filter(Provisioner::isRunBy).findFirst().orElseThrow();
       String name = deployment.object().displayName();
       assertTrue(
-          cluster.leftOut().stream().noneMatch(each -> each.contains(name)),
-          cluster.leftOut().toString());
+          cluster.untestedParts().stream().noneMatch(each -> each.contains(name)),
+          cluster.untestedParts().toString());
       LocalBundles.startAndAwaitReady(cluster);
       Provisioner provisioner = Provisioner.start(bundle, cluster).orElseThrow();
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
@@ -70,7 +70,7 @@ class ProvisionerTest {
               "user shop: producer_byte_rate=10485760",
               "allow User:shop write topic orders.placed")),
           changes::toString);
-      users = cluster.users().orElseThrow();
+      users = cluster.userConfigDirectory().orElseThrow();
       assertAclsEnforced(users);
     }
     assertFalse(Files.exists(users));

@@ -24,7 +24,7 @@ class RunDirectoryTest {
    * A line for the marker file that names a dead owner: its PID is too large to exist on any
    * system.
    */
-  private static final String GONE = "owner 999999999 1";
+  private static final String DEAD_OWNER_LINE = "owner 999999999 1";
 
   private static final String HEADER = "A cluster of kafka-k3s runs, or ran, in this directory.";
 
@@ -38,7 +38,7 @@ class RunDirectoryTest {
 
   private Path createLeftoverDirectory(String... lines) throws IOException {
     Path directory = Files.createDirectories(root.resolve("local"));
-    Files.write(directory.resolve(RunDirectory.MARK), List.of(lines));
+    Files.write(directory.resolve(RunDirectory.MARKER_FILE), List.of(lines));
     Files.createDirectories(directory.resolve("pods/kafka-0"));
     Files.writeString(directory.resolve("pods/kafka-0/kafka.log"), "old");
     return directory;
@@ -50,7 +50,7 @@ class RunDirectoryTest {
     String message = claimErrorMessage(root);
     assertTrue(message.contains(root.toString()), message);
     assertEquals("precious", Files.readString(file));
-    assertFalse(Files.exists(root.resolve(RunDirectory.MARK)));
+    assertFalse(Files.exists(root.resolve(RunDirectory.MARKER_FILE)));
   }
 
   @Test
@@ -65,18 +65,19 @@ class RunDirectoryTest {
 
   @Test
   void rejectsMarkerWithWrongHeader() throws Exception {
-    Path directory = createLeftoverDirectory("something else", GONE);
+    Path directory = createLeftoverDirectory("something else", DEAD_OWNER_LINE);
     String message = claimErrorMessage(directory);
     assertTrue(message.contains("was not written by this plugin"), message);
     assertTrue(Files.exists(directory.resolve("pods/kafka-0/kafka.log")));
     assertEquals(
-        List.of("something else", GONE), Files.readAllLines(directory.resolve(RunDirectory.MARK)));
+        List.of("something else", DEAD_OWNER_LINE),
+        Files.readAllLines(directory.resolve(RunDirectory.MARKER_FILE)));
   }
 
   @Test
   void deletesLeftoversOfDeadRun() throws Exception {
     Path outside = Files.writeString(root.resolve("outside"), "stays");
-    Path directory = createLeftoverDirectory(HEADER, GONE);
+    Path directory = createLeftoverDirectory(HEADER, DEAD_OWNER_LINE);
     Files.createSymbolicLink(directory.resolve("link"), root);
     try (RunDirectory claimed = RunDirectory.claim(directory)) {
       assertEquals(directory.toAbsolutePath(), claimed.path());

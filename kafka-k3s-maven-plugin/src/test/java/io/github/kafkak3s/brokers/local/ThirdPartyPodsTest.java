@@ -36,13 +36,13 @@ class ThirdPartyPodsTest {
     return prepare(bundle, Addressing.OWN_ADDRESSES, false);
   }
 
-  private LocalCluster prepare(ManifestModel bundle, Addressing addressing, boolean fold)
+  private LocalCluster prepare(ManifestModel bundle, Addressing addressing, boolean singleNode)
       throws Exception {
     return LocalCluster.prepare(
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jars(RELEASE),
-        new LocalSettings(directory.resolve("local"), addressing, Optional.empty(), fold));
+        new LocalSettings(directory.resolve("local"), addressing, Optional.empty(), singleNode));
   }
 
   private String prepareErrorMessage(ManifestModel bundle) {
@@ -59,7 +59,7 @@ class ThirdPartyPodsTest {
    */
   private static void assertOptions(LocalCluster cluster) throws Exception {
     List<String> replaced =
-        cluster.replacements().stream().map(LocalChange::what).toList();
+        cluster.localChanges().stream().map(LocalChange::subject).toList();
     for (LocalPod pod : cluster.pods()) {
       Map<String, String> expected = new TreeMap<>();
       for (NodeOption fact : pod.node().effective().all()) {
@@ -321,7 +321,7 @@ class ThirdPartyPodsTest {
         """);
     try (LocalCluster cluster = prepare(bundle)) {
       Map<String, String> from = new TreeMap<>();
-      cluster.replacements().forEach(each -> from.put(each.what(), each.from()));
+      cluster.localChanges().forEach(each -> from.put(each.subject(), each.from()));
       assertEquals("-Xms1g -Xmx1g", from.get("heap"));
       assertEquals("-server -XX:+UseG1GC", from.get("JVM options"));
       assertEquals("-javaagent:/opt/agent.jar=7071", from.get("JVM agents"));
@@ -344,7 +344,8 @@ class ThirdPartyPodsTest {
         "environment", directory.resolve("bundle"), "-Xms1g -Xmx1g", "-Xms64m -Xmx160m");
     try (LocalCluster cluster = prepare(bundle)) {
       assertTrue(cluster.pods().get(0).plan().command().contains("-Xmx160m"));
-      assertFalse(cluster.replacements().stream().anyMatch(each -> each.what().equals("heap")));
+      assertFalse(
+          cluster.localChanges().stream().anyMatch(each -> each.subject().equals("heap")));
     }
   }
 
@@ -404,9 +405,9 @@ class ThirdPartyPodsTest {
             + "      - name: kafka\n        image: docker.io/apache");
     try (LocalCluster cluster = prepare(bundle)) {
       assertTrue(
-          cluster.leftOut().stream()
+          cluster.untestedParts().stream()
               .anyMatch(each -> each.startsWith("container exporter of StatefulSet")),
-          cluster.leftOut()::toString);
+          cluster.untestedParts()::toString);
     }
   }
 
@@ -423,10 +424,10 @@ class ThirdPartyPodsTest {
           cluster.pods().get(0).endpoints());
       assertTrue(
           cluster
-              .leftOut()
+              .untestedParts()
               .contains("listener CLIENT: advertised as kafka.example.org:30092, which"
                   + " leads to no pod on this machine"),
-          cluster.leftOut()::toString);
+          cluster.untestedParts()::toString);
     }
   }
 
@@ -500,7 +501,9 @@ class ThirdPartyPodsTest {
       assertEquals(Map.of("CLIENT", pod.plan().address() + ":9092"), pod.endpoints());
       assertEquals(
           List.of(),
-          cluster.leftOut().stream().filter(each -> each.contains("CLIENT")).toList());
+          cluster.untestedParts().stream()
+              .filter(each -> each.contains("CLIENT"))
+              .toList());
       assertFalse(Files.readString(pod.plan().directory().resolve("hosts"))
           .contains("events-1.peers.streaming"));
     }

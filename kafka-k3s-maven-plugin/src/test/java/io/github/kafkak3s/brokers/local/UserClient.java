@@ -46,16 +46,16 @@ public record UserClient(Properties options) {
     return write(topic, text, Map.of("transactional.id", id));
   }
 
-  private String write(String topic, String text, Map<String, String> more)
+  private String write(String topic, String text, Map<String, String> overrides)
       throws InterruptedException {
-    try (KafkaProducer<String, String> producer =
-        new KafkaProducer<>(configWith(more), new StringSerializer(), new StringSerializer())) {
-      if (!more.isEmpty()) {
+    try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+        configWith(overrides), new StringSerializer(), new StringSerializer())) {
+      if (!overrides.isEmpty()) {
         producer.initTransactions();
         producer.beginTransaction();
       }
       producer.send(new ProducerRecord<>(topic, text)).get();
-      if (!more.isEmpty()) {
+      if (!overrides.isEmpty()) {
         producer.commitTransaction();
       }
       return DONE;
@@ -95,10 +95,10 @@ public record UserClient(Properties options) {
     }
   }
 
-  private Properties configWith(Map<String, String> more) {
+  private Properties configWith(Map<String, String> overrides) {
     Properties all = new Properties();
     all.putAll(options);
-    all.putAll(more);
+    all.putAll(overrides);
     return all;
   }
 }

@@ -22,12 +22,14 @@ class DeniedClientsTest {
     fake.context.refusedClients().add(client("no ACL", "stranger", "TopicAuthorizationException"));
   }
 
-  private static RefusedClient client(String what, String file, String exception) {
-    return new RefusedClient(what, "CLIENT", Path.of(file), exception);
+  private static RefusedClient client(String description, String file, String exception) {
+    return new RefusedClient(description, "CLIENT", Path.of(file), exception);
   }
 
-  private List<String> failures(String wrong, String stranger) throws Exception {
-    Map<String, String> exceptions = Map.of("wrong", wrong, "stranger", stranger);
+  private List<String> failures(String wrongPasswordException, String unauthorizedException)
+      throws Exception {
+    Map<String, String> exceptions =
+        Map.of("wrong", wrongPasswordException, "stranger", unauthorizedException);
     fake.stubResponse("refusal", arguments -> {
       assertEquals("drill", arguments.get(1));
       String exception = exceptions.get(arguments.get(0));

@@ -26,8 +26,8 @@ class DiskLossTest {
     fake.context.supervisor().start(fake.context.pods());
     fake.context.await(10_000, () -> fake.context.supervisor().areReady(fake.context.pods()));
     for (int number = 0; number < 10; number++) {
-      fake.ledger.sent("drill-0", number, fake.now());
-      fake.ledger.acknowledged("drill-0", number, fake.now(), fake.now());
+      fake.ledger.recordSend("drill-0", number, fake.now());
+      fake.ledger.recordAcknowledgement("drill-0", number, fake.now(), fake.now());
     }
     fake.stubResponse("stop", each -> List.of(List.of("0")));
     fake.stubResponse(
@@ -69,12 +69,12 @@ class DiskLossTest {
             .orElseThrow()));
   }
 
-  private int indexOf(String start) {
+  private int indexOf(String prefix) {
     for (int i = 0; i < fake.events.size(); i++) {
-      if (fake.events.get(i).startsWith(start)) {
+      if (fake.events.get(i).startsWith(prefix)) {
         return i;
       }
     }
-    throw new AssertionError(start + " is not among " + fake.events);
+    throw new AssertionError(prefix + " is not among " + fake.events);
   }
 }

@@ -33,16 +33,17 @@ class ExpectationTest {
 
   private static void assertExpects(
       String golden,
-      List<String> away,
-      Map<String, Replicas> placed,
+      List<String> downPods,
+      Map<String, Replicas> placement,
       Optional<Boolean> writes,
       Optional<Boolean> reads,
       Optional<Boolean> control)
       throws Exception {
     Expectation model = expectation(golden);
-    assertEquals(writes, model.predictHolds(Promise.WRITES, away, TOPICS, placed), "writes");
-    assertEquals(reads, model.predictHolds(Promise.READS, away, TOPICS, placed), "reads");
-    assertEquals(control, model.predictHolds(Promise.CONTROL, away, TOPICS, placed), "control");
+    assertEquals(writes, model.predictHolds(Promise.WRITES, downPods, TOPICS, placement), "writes");
+    assertEquals(reads, model.predictHolds(Promise.READS, downPods, TOPICS, placement), "reads");
+    assertEquals(
+        control, model.predictHolds(Promise.CONTROL, downPods, TOPICS, placement), "control");
   }
 
   @Test
@@ -143,7 +144,7 @@ class ExpectationTest {
   }
 
   @Test
-  void predictsNothingWithoutProof() throws Exception {
+  void predictsNothingWhenModelHasNoResult() throws Exception {
     ManifestModel bundle = LocalBundles.loadGolden("smallest");
     Expectation none = new Expectation(Optional.empty(), bundle.clusters().get(0));
     assertEquals(

@@ -42,8 +42,8 @@ class FailureSetsTest {
     return new Failures(fake.context, step, model, NONE, disks, sets, next);
   }
 
-  private List<List<String>> sets(boolean areSinglesDone) {
-    return FailureSets.of(fake.context, model, List.of(), List.of(), areSinglesDone);
+  private List<List<String>> sets(boolean omitSinglePods) {
+    return FailureSets.of(fake.context, model, List.of(), List.of(), omitSinglePods);
   }
 
   @Test
@@ -102,7 +102,7 @@ class FailureSetsTest {
     assertEquals(3, fake.events.size());
     for (Prediction claim : fake.context.predictions()) {
       assertEquals("kafka-0 is killed while kafka-1 is down", claim.event());
-      assertEquals(List.of("kafka-0", "kafka-1"), claim.away());
+      assertEquals(List.of("kafka-0", "kafka-1"), claim.downPods());
       assertEquals(Optional.of(false), claim.model());
       assertEquals(Optional.of(false), claim.observed());
     }

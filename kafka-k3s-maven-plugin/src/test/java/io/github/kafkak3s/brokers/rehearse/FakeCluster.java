@@ -20,9 +20,9 @@ import java.util.function.Function;
  */
 final class FakeCluster {
   /** The time that a fake pod takes to become ready, in ms. */
-  static final long BOOT = 3_000;
+  static final long STARTUP_MILLIS = 3_000;
 
-  static final long END = 1_000;
+  static final long SHUTDOWN_MILLIS = 1_000;
 
   final List<String> events = new ArrayList<>();
   final List<String> milestones = new ArrayList<>();
@@ -35,7 +35,7 @@ final class FakeCluster {
   private long now;
 
   /** Whether {@link #simulateTraffic} reports that all voters have caught up. */
-  boolean follows = true;
+  boolean votersCaughtUp = true;
 
   FakeCluster(KafkaCluster cluster, long limit) {
     cluster.nodes().forEach(node -> pods.add(new FakePod(node)));
@@ -66,7 +66,7 @@ final class FakeCluster {
     context = new RehearsalContext(
         cluster,
         List.copyOf(pods),
-        this::ask,
+        this::handleRequest,
         ledger,
         recorder,
         clock,
@@ -97,7 +97,7 @@ final class FakeCluster {
     answers.put(verb, answer);
   }
 
-  private CompletableFuture<List<List<String>>> ask(
+  private CompletableFuture<List<List<String>>> handleRequest(
       long timeout, String verb, List<String> arguments) {
     CompletableFuture<List<List<String>>> answer = new CompletableFuture<>();
     scheduleAfter(100, () -> {
@@ -119,14 +119,14 @@ final class FakeCluster {
 
   /** Simulates a successful write and read on each given partition at the current time. */
   void simulateTraffic(String... partitions) {
-    if (follows) {
+    if (votersCaughtUp) {
       recorder.recordVotersCaughtUp(now);
     }
     for (String partition : partitions) {
       int number = (int) now;
-      ledger.sent(partition, number, now);
-      ledger.acknowledged(partition, number, now, now);
-      ledger.found(partition, now);
+      ledger.recordSend(partition, number, now);
+      ledger.recordAcknowledgement(partition, number, now, now);
+      ledger.recordProbeRead(partition, now);
     }
   }
 
@@ -143,7 +143,7 @@ final class FakeCluster {
     List<String> errors = List.of();
     Path log = Path.of("/nowhere");
     boolean boots = true;
-    long boot = BOOT;
+    long boot = STARTUP_MILLIS;
     boolean keepsRefusingFormat;
     private int start;
 
@@ -194,7 +194,7 @@ final class FakeCluster {
     @Override
     public void terminate() {
       events.add(name() + " is asked to end at " + now);
-      scheduleAfter(END, () -> crash(143));
+      scheduleAfter(SHUTDOWN_MILLIS, () -> crash(143));
     }
 
     @Override

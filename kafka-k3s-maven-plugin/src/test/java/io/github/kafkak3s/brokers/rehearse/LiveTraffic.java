@@ -70,9 +70,10 @@ public final class LiveTraffic implements AutoCloseable {
   /**
    * Waits until all replicas are in sync and all controllers have caught up. The timeout is in ms.
    */
-  public void awaitSettled(long most) throws InterruptedException {
+  public void awaitSettled(long timeoutMillis) throws InterruptedException {
     long now = clock.now();
-    while (clock.now() < now + most && !(isInSync() && recorder.haveVotersCaughtUpSince(now))) {
+    while (clock.now() < now + timeoutMillis
+        && !(isInSync() && recorder.haveVotersCaughtUpSince(now))) {
       clock.sleep(50);
     }
   }
@@ -92,7 +93,7 @@ public final class LiveTraffic implements AutoCloseable {
     try {
       ask("stop");
       for (List<String> row : ask("verify")) {
-        ledger.verified(row.get(0), row.get(1));
+        ledger.recordFullRead(row.get(0), row.get(1));
       }
     } catch (CompletionException e) {
       throw new AssertionError("the records cannot be read: " + ledger.lastFailure(), e);

@@ -122,10 +122,10 @@ class LostDisksTest {
     fake.pod("kafka-2").refusal = Optional.of("the cluster has already formed");
     assertEquals(List.of(), killAndRestart(disks, "kafka-2"));
     assertTrue(fake.context.supervisor().areReady(fake.context.pods()));
-    assertEquals("reformat", fake.context.replacements().get(0).what());
+    assertEquals("reformat", fake.context.localChanges().get(0).subject());
     assertEquals(
         "9 of 9; kafka-2 formatted its disk once reformat in kafka.yaml allowed it",
-        disks.predictions(true, "9 of 9", true).get(0).figure());
+        disks.predictions(true, "9 of 9", true).get(0).measurement());
   }
 
   @Test
@@ -141,7 +141,7 @@ class LostDisksTest {
   }
 
   @Test
-  void aMajorityOfVotersIsNeverEmptied() throws Exception {
+  void neverEmptiesMajorityOfVoters() throws Exception {
     LostDisks disks = start("smallest", 2);
     fake.recorder.recordPartitionState("drill-0", 2, "2,0,1", "2,0,1", 0);
     killAndRestart(disks, "kafka-2");

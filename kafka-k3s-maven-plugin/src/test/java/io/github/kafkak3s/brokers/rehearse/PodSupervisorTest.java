@@ -56,7 +56,7 @@ class PodSupervisorTest {
             .map(at -> Integer.parseInt(at) / 1_000 * 1_000)
             .toList());
     assertEquals(List.of(1), fake.context.supervisor().exitCodes(pod));
-    assertEquals(7, fake.context.supervisor().failures(pod));
+    assertEquals(7, fake.context.supervisor().failureCount(pod));
   }
 
   @Test

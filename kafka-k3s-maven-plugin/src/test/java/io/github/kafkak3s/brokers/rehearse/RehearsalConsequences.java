@@ -93,7 +93,7 @@ class RehearsalConsequences {
             .filter(step -> step.outcome() != Outcome.PASSED)
             .toList(),
         () -> describe(rehearsal));
-    assertTrue(rehearsal.claims().stream().noneMatch(Prediction::isDisagreement));
+    assertTrue(rehearsal.predictions().stream().noneMatch(Prediction::isDisagreement));
     assertTrue(rehearsal.traffic().acknowledged() > 0);
     assertEquals(0, rehearsal.traffic().lost());
   }
@@ -101,7 +101,7 @@ class RehearsalConsequences {
   private static String describe(Rehearsal rehearsal) {
     StringBuilder text = new StringBuilder();
     rehearsal.steps().forEach(step -> text.append('\n').append(step));
-    rehearsal.claims().forEach(claim -> text.append('\n').append(claim));
+    rehearsal.predictions().forEach(claim -> text.append('\n').append(claim));
     return text.toString();
   }
 
@@ -112,18 +112,18 @@ class RehearsalConsequences {
         .orElseThrow();
   }
 
-  private static void assertFails(Rehearsal rehearsal, Step step, String words) {
+  private static void assertFails(Rehearsal rehearsal, Step step, String expectedMessage) {
     StepResult result = step(rehearsal, step);
     assertEquals(Outcome.FAILED, result.outcome(), () -> describe(rehearsal));
     assertTrue(
-        result.details().stream().anyMatch(line -> line.contains(words)),
-        () -> words + describe(rehearsal));
+        result.details().stream().anyMatch(line -> line.contains(expectedMessage)),
+        () -> expectedMessage + describe(rehearsal));
     assertEquals(Verdict.BROKEN, rehearsal.verdict());
   }
 
   /** Asserts that a promise was broken during an event, and that the model predicted this. */
   private static void assertStops(Rehearsal rehearsal, Promise promise, String event) {
-    List<Prediction> claims = rehearsal.claims().stream()
+    List<Prediction> claims = rehearsal.predictions().stream()
         .filter(claim -> claim.promise() == promise && claim.event().contains(event))
         .toList();
     assertFalse(claims.isEmpty(), event);
@@ -149,9 +149,9 @@ class RehearsalConsequences {
 
   /** Returns the predictions for losing the given number of disks together. */
   private static Stream<Prediction> lostDisks(Rehearsal rehearsal, int count) {
-    return rehearsal.claims().stream()
+    return rehearsal.predictions().stream()
         .filter(claim -> claim.promise() == Promise.DURABILITY
-            && claim.away().size() == count
+            && claim.downPods().size() == count
             && claim.event().contains(count == 1 ? "loses its disk" : "lose their disks"));
   }
 
@@ -166,7 +166,7 @@ class RehearsalConsequences {
     assertHolds(rehearsal);
     Prediction claim = lostDisks(rehearsal, 1).findFirst().orElseThrow();
     assertEquals(Optional.of(true), claim.observed(), () -> describe(rehearsal));
-    assertFalse(claim.figure().contains("reformat"), claim::figure);
+    assertFalse(claim.measurement().contains("reformat"), claim::measurement);
   }
 
   @Reproduces(
@@ -231,7 +231,7 @@ class RehearsalConsequences {
     // Accept any controller names, because which two controllers are killed depends on the current
     // leader.
     assertTrue(
-        rehearsal.claims().stream()
+        rehearsal.predictions().stream()
             .anyMatch(claim -> claim.promise() == Promise.CONTROL
                 && claim.event().contains("orders-controllers-")
                 && claim.model().equals(Optional.of(false))
@@ -311,7 +311,7 @@ class RehearsalConsequences {
         Step.TOPICS,
         "the brokers' files give a topic 3 replicas, min.insync.replicas 2, but it has 3"
             + " replicas, min.insync.replicas 1");
-    assertTrue(rehearsal.claims().stream().noneMatch(Prediction::isDisagreement));
+    assertTrue(rehearsal.predictions().stream().noneMatch(Prediction::isDisagreement));
   }
 
   @Reproduces(value = "KK2101", from = "4.3")

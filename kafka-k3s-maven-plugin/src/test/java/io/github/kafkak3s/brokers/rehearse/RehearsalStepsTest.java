@@ -88,7 +88,7 @@ class RehearsalStepsTest {
     assertEquals(
         new Rehearsal.PodInfo("kafka-1", 1, List.of("broker", "controller"), "StatefulSet/kafka"),
         rehearsal.pods().get(1));
-    assertEquals("the listener EXTERNAL", rehearsal.leftOut().get(0));
+    assertEquals("the listener EXTERNAL", rehearsal.untestedParts().get(0));
   }
 
   @Test
@@ -150,8 +150,8 @@ class RehearsalStepsTest {
         List.of(broken),
         cut.traffic(),
         cut.timeline(),
-        cut.replacements(),
-        cut.leftOut());
+        cut.localChanges(),
+        cut.untestedParts());
     assertEquals(Verdict.BROKEN, both.verdict());
   }
 

@@ -61,10 +61,10 @@ class RollingRestartTest {
     Prediction writes = predictionsFor(Promise.WRITES).get(0);
     assertEquals(Optional.of(true), writes.observed());
     assertEquals(Optional.of(true), writes.model());
-    assertEquals(Optional.of(Guarantees.ROLL), writes.guarantee());
+    assertEquals(Optional.of(Guarantees.ROLLING_UPDATE), writes.guarantee());
     assertEquals(
         List.of("minReadySeconds", "readinessProbe.periodSeconds"),
-        fake.context.replacements().stream().map(each -> each.what()).toList());
+        fake.context.localChanges().stream().map(each -> each.subject()).toList());
   }
 
   private long timeOfEvent(String event) {
@@ -82,7 +82,7 @@ class RollingRestartTest {
     fake.simulateTraffic("drill-0");
     long late = 9_000;
     fake.scheduleEvery(
-        100, () -> fake.follows = fake.now() >= timeOfEvent("kafka-2 is asked") + late);
+        100, () -> fake.votersCaughtUp = fake.now() >= timeOfEvent("kafka-2 is asked") + late);
     fake.events.add("kafka-2 is asked to end at " + fake.now());
     assertTrue(roll().hasPassed());
     assertTrue(
@@ -143,8 +143,10 @@ class RollingRestartTest {
     assertTrue(writes.isBroken());
     assertTrue(writes.isDisagreement());
     assertTrue(
-        writes.figure().contains("while kafka-1 was down, drill-0 acknowledged nothing in 15."),
-        writes.figure());
+        writes
+            .measurement()
+            .contains("while kafka-1 was down, drill-0 acknowledged nothing in 15."),
+        writes.measurement());
   }
 
   @Test

@@ -130,8 +130,8 @@ class TopicSetupTest {
     start("smallest", "3", "2");
     fake.stubResponse("traffic", each -> {
       fake.scheduleEvery(100, () -> fake.simulateTraffic("drill-0", "drill-1"));
-      fake.ledger.sent("drill-2", 0, fake.now());
-      fake.ledger.found("drill-2", fake.now() + 50_000);
+      fake.ledger.recordSend("drill-2", 0, fake.now());
+      fake.ledger.recordProbeRead("drill-2", fake.now() + 50_000);
       return List.of();
     });
     StepActions.Result result = new TopicSetup(fake.context).run();

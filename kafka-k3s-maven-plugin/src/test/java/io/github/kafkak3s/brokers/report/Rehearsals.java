@@ -27,11 +27,11 @@ import java.util.stream.IntStream;
 /** Rehearsal results for report tests, including both realistic and extreme cases. */
 public final class Rehearsals {
   /** Text that would break unescaped HTML, a terminal or the text direction. */
-  static final String NASTY =
+  static final String HOSTILE_TEXT =
       "</title><script>alert(1)</script>\"'&amp; \u0001\u001b[31m\u0085\u202eevil\u2066 \ud800 \uFFFE"
           + " \u2028 שלום é 😀 \n]]> --> ";
 
-  private static final List<String> THREE = List.of("kafka-0", "kafka-1", "kafka-2");
+  private static final List<String> THREE_PODS = List.of("kafka-0", "kafka-1", "kafka-2");
   private static final Optional<String> ONE_NODE = Optional.of("writes: 1 node failure");
 
   private Rehearsals() {}
@@ -79,10 +79,10 @@ public final class Rehearsals {
         "4.3.1",
         combinedPods(),
         steps,
-        claims(),
+        predictions(),
         new Traffic(17_290, 17_284, 6, 17_284, 0, 21_240, 69_060),
         timeline(),
-        replacements(),
+        localChanges(),
         List.of(
             "ServiceAccount, NetworkPolicy and PodDisruptionBudget are Kubernetes' own and have no"
                 + " effect here.",
@@ -109,11 +109,11 @@ public final class Rehearsals {
                 List.of("k-1 is not ready")),
             new StepResult(Step.KILL, 30_000, 30_000, SKIPPED, late, List.of()),
             new StepResult(Step.VERIFY, 30_000, 30_000, SKIPPED, late, List.of())),
-        unformed.claims(),
+        unformed.predictions(),
         unformed.traffic(),
         unformed.timeline(),
-        unformed.replacements(),
-        unformed.leftOut());
+        unformed.localChanges(),
+        unformed.untestedParts());
   }
 
   /**
@@ -145,10 +145,10 @@ public final class Rehearsals {
             FAILED,
             "3 acknowledged records could not be read",
             List.of("orders-0: offsets 118, 119 and 120")));
-    List<Prediction> claims = new ArrayList<>(good.claims());
+    List<Prediction> claims = new ArrayList<>(good.predictions());
     claims.set(
         1,
-        claim(
+        prediction(
             Promise.WRITES,
             "kafka-0 is killed",
             List.of("kafka-0"),
@@ -165,17 +165,17 @@ public final class Rehearsals {
         claims,
         new Traffic(17_310, 17_284, 6, 17_281, 3, 21_240, 69_060),
         good.timeline(),
-        good.replacements(),
-        good.leftOut());
+        good.localChanges(),
+        good.untestedParts());
   }
 
   /** Returns a rehearsal whose only problem is a wrong prediction by the model. */
   public static Rehearsal rehearsalWithDisagreement() {
     Rehearsal good = passingRehearsal();
-    List<Prediction> claims = new ArrayList<>(good.claims());
+    List<Prediction> claims = new ArrayList<>(good.predictions());
     claims.set(
         4,
-        claim(
+        prediction(
             Promise.WRITES,
             "kafka-1 and kafka-2 are killed, kafka-0 being away",
             List.of("kafka-1", "kafka-2"),
@@ -192,8 +192,8 @@ public final class Rehearsals {
         claims,
         good.traffic(),
         good.timeline(),
-        good.replacements(),
-        good.leftOut());
+        good.localChanges(),
+        good.untestedParts());
   }
 
   /** Returns a rehearsal that ended because the quorum did not form. */
@@ -242,23 +242,24 @@ public final class Rehearsals {
 
   /** Returns a rehearsal with hostile text in every field and inconsistent timestamps. */
   public static Rehearsal rehearsalWithHostileText() {
-    String wide = "w".repeat(5000) + NASTY;
+    String wide = "w".repeat(5000) + HOSTILE_TEXT;
     return new Rehearsal(
-        NASTY,
-        NASTY,
-        NASTY,
+        HOSTILE_TEXT,
+        HOSTILE_TEXT,
+        HOSTILE_TEXT,
         List.of(
-            new PodInfo(NASTY, -1, List.of(NASTY, wide), NASTY),
+            new PodInfo(HOSTILE_TEXT, -1, List.of(HOSTILE_TEXT, wide), HOSTILE_TEXT),
             new PodInfo(wide, Integer.MAX_VALUE, List.of(), "")),
         List.of(
-            new StepResult(Step.FORM, 0, 900, FAILED, NASTY, List.of(NASTY, wide, "")),
+            new StepResult(
+                Step.FORM, 0, 900, FAILED, HOSTILE_TEXT, List.of(HOSTILE_TEXT, wide, "")),
             new StepResult(Step.KILL, 800, 700, SKIPPED, wide, List.of())),
         List.of(
             new Prediction(
                 Promise.READS,
-                NASTY,
-                List.of(NASTY),
-                Optional.of(NASTY),
+                HOSTILE_TEXT,
+                List.of(HOSTILE_TEXT),
+                Optional.of(HOSTILE_TEXT),
                 Optional.of(true),
                 Optional.of(false),
                 wide),
@@ -273,18 +274,18 @@ public final class Rehearsals {
         new Traffic(Long.MAX_VALUE, 1, 1, 1, 1, 5000, 99_000),
         new Timeline(
             List.of(
-                new Span(NASTY, 900, 100, "ready"),
-                new Span(wide, 0, 800, NASTY),
+                new Span(HOSTILE_TEXT, 900, 100, "ready"),
+                new Span(wide, 0, 800, HOSTILE_TEXT),
                 new Span("nobody", 0, 900, "ready")),
-            List.of(new Leader(0, NASTY), new Leader(400, "")),
+            List.of(new Leader(0, HOSTILE_TEXT), new Leader(400, "")),
             List.of(
-                new Partition(700, NASTY, "", List.of()),
-                new Partition(0, NASTY, NASTY, List.of(NASTY)),
+                new Partition(700, HOSTILE_TEXT, "", List.of()),
+                new Partition(0, HOSTILE_TEXT, HOSTILE_TEXT, List.of(HOSTILE_TEXT)),
                 new Partition(0, wide, wide, List.of(wide))),
             List.of(new Latency(0, 0, 0, 0), new Latency(0, 3, Long.MAX_VALUE, 2)),
-            List.of(new Mark(-5, NASTY), new Mark(100, wide))),
+            List.of(new Mark(-5, HOSTILE_TEXT), new Mark(100, wide))),
         List.of(
-            new LocalChange(List.of(NASTY), NASTY, NASTY, wide, NASTY),
+            new LocalChange(List.of(HOSTILE_TEXT), HOSTILE_TEXT, HOSTILE_TEXT, wide, HOSTILE_TEXT),
             new LocalChange(
                 List.of("k-0"),
                 "listener.name.client.plain.sasl.jaas.config",
@@ -293,7 +294,7 @@ public final class Rehearsals {
                 "thrown away"),
             new LocalChange(
                 List.of("k-0"), "ssl.keystore.password", "hunter2", "hunter3", "thrown away")),
-        List.of(NASTY, wide));
+        List.of(HOSTILE_TEXT, wide));
   }
 
   /** Returns a very large rehearsal: 12 pods, 60 partitions and ten minutes. */
@@ -338,7 +339,7 @@ public final class Rehearsals {
       }
     }
     for (Promise promise : Promise.values()) {
-      events.forEach(event -> claims.add(claim(
+      events.forEach(event -> claims.add(prediction(
           promise, event, List.of(), ONE_NODE, true, true, "first acknowledgement after 9.4 s")));
     }
     List<Latency> latencies = new ArrayList<>();
@@ -366,13 +367,14 @@ public final class Rehearsals {
 
   private static List<PodInfo> combinedPods() {
     List<PodInfo> pods = new ArrayList<>();
-    for (int i = 0; i < THREE.size(); i++) {
-      pods.add(new PodInfo(THREE.get(i), i, List.of("broker", "controller"), "StatefulSet/kafka"));
+    for (int i = 0; i < THREE_PODS.size(); i++) {
+      pods.add(
+          new PodInfo(THREE_PODS.get(i), i, List.of("broker", "controller"), "StatefulSet/kafka"));
     }
     return pods;
   }
 
-  private static List<Prediction> claims() {
+  private static List<Prediction> predictions() {
     List<Prediction> claims = new ArrayList<>();
     List<String> two = List.of("kafka-1", "kafka-2");
     for (Promise promise : List.of(Promise.WRITES, Promise.READS, Promise.CONTROL)) {
@@ -380,7 +382,7 @@ public final class Rehearsals {
           ? Optional.empty()
           : Optional.of(promise.displayName() + ": 1 node failure");
       boolean isWrites = promise == Promise.WRITES;
-      claims.add(claim(
+      claims.add(prediction(
           promise,
           "a roll",
           List.of(),
@@ -390,8 +392,8 @@ public final class Rehearsals {
           isWrites
               ? "longest wait 412 ms"
               : promise == Promise.READS ? "read on" : "made in 0.1 s"));
-      for (String pod : THREE) {
-        claims.add(claim(
+      for (String pod : THREE_PODS) {
+        claims.add(prediction(
             promise,
             pod + " is killed",
             List.of(pod),
@@ -402,7 +404,7 @@ public final class Rehearsals {
                 ? "first acknowledgement after 9.1 s"
                 : promise == Promise.READS ? "first record after 9.2 s" : "made after 2.3 s"));
       }
-      claims.add(claim(
+      claims.add(prediction(
           promise,
           "kafka-1 and kafka-2 are killed",
           two,
@@ -426,16 +428,22 @@ public final class Rehearsals {
     return claims;
   }
 
-  private static Prediction claim(
+  private static Prediction prediction(
       Promise promise,
       String event,
-      List<String> away,
+      List<String> downPods,
       Optional<String> guarantee,
       boolean model,
       boolean observed,
-      String figure) {
+      String measurement) {
     return new Prediction(
-        promise, event, away, guarantee, Optional.of(model), Optional.of(observed), figure);
+        promise,
+        event,
+        downPods,
+        guarantee,
+        Optional.of(model),
+        Optional.of(observed),
+        measurement);
   }
 
   private static Timeline timeline() {
@@ -459,10 +467,10 @@ public final class Rehearsals {
    * Each outage starts with S (stopped) or K (killed), followed by the times at which the pod went
    * down, restarted and became ready.
    */
-  private static void addPodSpans(List<Span> spans, String pod, long formed, String absences) {
+  private static void addPodSpans(List<Span> spans, String pod, long formed, String outages) {
     spans.add(new Span(pod, 0, formed, "starting"));
     long ready = formed;
-    for (String absence : absences.split(" ")) {
+    for (String absence : outages.split(" ")) {
       String[] times = absence.substring(1).split("-");
       long gone = Long.parseLong(times[0]);
       long started = Long.parseLong(times[1]);
@@ -479,33 +487,33 @@ public final class Rehearsals {
     List<Partition> changes = new ArrayList<>();
     for (int partition = 0; partition < 4; partition++) {
       String name = partition < 3 ? "orders-" + partition : "audit-0";
-      String first = THREE.get(partition % 3);
-      String second = THREE.get((partition + 1) % 3);
-      String third = THREE.get((partition + 2) % 3);
+      String first = THREE_PODS.get(partition % 3);
+      String second = THREE_PODS.get((partition + 1) % 3);
+      String third = THREE_PODS.get((partition + 2) % 3);
       changes.add(new Partition(4700, name, first, List.of(first, second, third)));
       changes.add(new Partition(
           6300, name, first.equals("kafka-2") ? second : first, List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(11_500, name, first, THREE));
+      changes.add(new Partition(11_500, name, first, THREE_PODS));
       changes.add(new Partition(
           12_400, name, first.equals("kafka-1") ? second : first, List.of("kafka-0", "kafka-2")));
-      changes.add(new Partition(17_500, name, first, THREE));
+      changes.add(new Partition(17_500, name, first, THREE_PODS));
       changes.add(new Partition(
           18_300, name, first.equals("kafka-0") ? second : first, List.of("kafka-1", "kafka-2")));
-      changes.add(new Partition(23_300, name, first, THREE));
+      changes.add(new Partition(23_300, name, first, THREE_PODS));
       changes.add(new Partition(
           33_500, name, first.equals("kafka-0") ? second : first, List.of("kafka-1", "kafka-2")));
-      changes.add(new Partition(37_900, name, first, THREE));
+      changes.add(new Partition(37_900, name, first, THREE_PODS));
       changes.add(new Partition(
           47_200, name, first.equals("kafka-1") ? second : first, List.of("kafka-0", "kafka-2")));
-      changes.add(new Partition(51_300, name, first, THREE));
+      changes.add(new Partition(51_300, name, first, THREE_PODS));
       changes.add(new Partition(
           60_700, name, first.equals("kafka-2") ? second : first, List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(64_100, name, first, THREE));
+      changes.add(new Partition(64_100, name, first, THREE_PODS));
       boolean isLed = first.equals("kafka-0");
       changes.add(
           new Partition(71_000, name, isLed ? first : "", isLed ? List.of("kafka-0") : List.of()));
       changes.add(new Partition(90_000, name, "kafka-0", List.of("kafka-0", "kafka-1")));
-      changes.add(new Partition(91_800, name, first, THREE));
+      changes.add(new Partition(91_800, name, first, THREE_PODS));
     }
     return changes;
   }
@@ -562,38 +570,39 @@ public final class Rehearsals {
         new Mark(92_400, "every record is read"));
   }
 
-  private static List<LocalChange> replacements() {
+  private static List<LocalChange> localChanges() {
     String listeners = "PLAINTEXT://:9092,CONTROLLER://:9093";
     return List.of(
         new LocalChange(
-            THREE,
+            THREE_PODS,
             "listeners",
             listeners,
             "PLAINTEXT://127.77.1.1:9092,CONTROLLER://127.77.1.1:9093",
             "each pod has a loopback address of its own"),
         new LocalChange(
-            THREE,
+            THREE_PODS,
             "log.dirs",
             "/var/lib/kafka/data/kraft",
             "pods/kafka-0/data/kraft",
             "directories of this machine"),
-        new LocalChange(THREE, "heap", "-Xms1g -Xmx1g", "-Xms64m -Xmx192m", "the small profile"),
         new LocalChange(
-            THREE,
+            THREE_PODS, "heap", "-Xms1g -Xmx1g", "-Xms64m -Xmx192m", "the small profile"),
+        new LocalChange(
+            THREE_PODS,
             "log.cleaner.dedupe.buffer.size",
             "",
             "2097152",
             "the default takes more than the small heap"),
         new LocalChange(
-            THREE,
+            THREE_PODS,
             "names of pods and Services",
             "cluster DNS",
             "a hosts file",
             "there is no cluster DNS"),
         new LocalChange(
-            THREE, "minReadySeconds", "30", "2", "the drill is to end within two minutes"),
+            THREE_PODS, "minReadySeconds", "30", "2", "the drill is to end within two minutes"),
         new LocalChange(
-            THREE,
+            THREE_PODS,
             "period of the readiness probe",
             "10 s",
             "0.2 s",

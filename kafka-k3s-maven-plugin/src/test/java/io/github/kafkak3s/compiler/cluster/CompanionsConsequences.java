@@ -52,7 +52,7 @@ class CompanionsConsequences {
           ops: {superUser: true}
       """;
 
-  private static final long SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   @TempDir
   private Path directory;
@@ -241,7 +241,7 @@ class CompanionsConsequences {
       EmittedCluster cluster, Program program, String user, String operation) throws Exception {
     Process process = program.start(cluster, user);
     try {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       boolean isDone = false;
       while (!isDone) {
         assertTrue(

@@ -25,7 +25,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class MigrationClient {
   private static final int TRANSACTIONS = 20;
   private static final int RECORDS_PER_TRANSACTION = 15;
-  private static final int LARGE = 2_000_000;
+  private static final int LARGE_RECORD_BYTES = 2_000_000;
 
   private static final List<TopicPartition> PARTITIONS = List.of(
       new TopicPartition("orders", 0),
@@ -45,7 +45,7 @@ public final class MigrationClient {
       return;
     }
     config.put("transactional.id", "shop");
-    config.put("max.request.size", 2 * LARGE);
+    config.put("max.request.size", 2 * LARGE_RECORD_BYTES);
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       producer.initTransactions();
@@ -53,7 +53,7 @@ public final class MigrationClient {
         produce(producer, arguments[2]);
       } else {
         producer.beginTransaction();
-        send(producer, PARTITIONS.get(3), arguments[2], LARGE, true);
+        send(producer, PARTITIONS.get(3), arguments[2], LARGE_RECORD_BYTES, true);
         producer.commitTransaction();
       }
     }
@@ -79,16 +79,16 @@ public final class MigrationClient {
 
   private static void send(
       KafkaProducer<String, String> producer,
-      TopicPartition to,
+      TopicPartition partition,
       String key,
       int size,
       boolean commits) {
     // The future can be ignored, because a failed send makes the transaction commit throw an
     // exception.
-    var unused =
-        producer.send(new ProducerRecord<>(to.topic(), to.partition(), key, "x".repeat(size)));
+    var unused = producer.send(
+        new ProducerRecord<>(partition.topic(), partition.partition(), key, "x".repeat(size)));
     if (commits) {
-      print(to, key, size);
+      print(partition, key, size);
     }
   }
 

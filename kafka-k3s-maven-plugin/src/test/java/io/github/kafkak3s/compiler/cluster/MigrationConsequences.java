@@ -40,7 +40,7 @@ class MigrationConsequences {
    * The kafka.yaml of the source cluster. The user {@code mirror} has exactly the permissions that
    * docs/migrating.md lists.
    */
-  private static final String OLD = """
+  private static final String SOURCE_KAFKA_YAML = """
       apiVersion: kafka-k3s/v1
       kind: KafkaCluster
       metadata: {name: old}
@@ -77,7 +77,7 @@ class MigrationConsequences {
     // stalls on a large record.
     String tooStrict = kafkaYaml.replace(", config: {max.message.bytes: 4194304}", "");
     assertNotEquals(kafkaYaml, tooStrict);
-    try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, OLD);
+    try (EmittedCluster old = EmittedCluster.of(LabBundles.RELEASE, SOURCE_KAFKA_YAML);
         EmittedCluster fresh = EmittedCluster.of(LabBundles.RELEASE, tooStrict)) {
       Files.write(
           hostsFileOf(fresh), Files.readAllLines(hostsFileOf(old)), StandardOpenOption.APPEND);

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the MirrorMaker Deployment from docs/migrating.md as local processes. Only absolute paths
- * and the JMX port are changed, and small stub scripts replace the scripts in {@code
- * /opt/kafka/bin}.
+ * and the JMX port are changed, and small stub scripts replace the scripts in
+ * {@code /opt/kafka/bin}.
  */
 final class MirrorPod {
   private static final Map<String, String> TOOLS = Map.of(

@@ -24,10 +24,10 @@ class RetentionTest {
     "1Gi, 1, 1000, 1, 64"
   })
   void derivesRetentionFromVolumeSize(
-      String size, int volumes, int partitions, long kept, long segment) {
+      String size, int volumes, int partitions, long retentionMib, long segment) {
     Map<String, String> options = Retention.defaultRetentionProperties(
         config(Map.of()), new Storage(size, "local-path", volumes, "kraft"), partitions);
-    assertEquals(kept, sizeInMebibytes(options, "log.retention.bytes", 0));
+    assertEquals(retentionMib, sizeInMebibytes(options, "log.retention.bytes", 0));
     assertEquals(segment, sizeInMebibytes(options, "log.segment.bytes", 1024));
   }
 
@@ -67,9 +67,9 @@ class RetentionTest {
     assertEquals(1, options.size());
   }
 
-  private static BrokerConfig config(Map<String, String> written) {
+  private static BrokerConfig config(Map<String, String> properties) {
     return new BrokerConfig(
-        written, OptionCatalogue.of(KafkaReleases.find("4.3.1").orElseThrow()));
+        properties, OptionCatalogue.of(KafkaReleases.find("4.3.1").orElseThrow()));
   }
 
   private static Map<String, String> retentionDefaultsWith(String option) {
@@ -80,7 +80,7 @@ class RetentionTest {
         1);
   }
 
-  private static long sizeInMebibytes(Map<String, String> options, String name, long otherwise) {
-    return options.containsKey(name) ? Long.parseLong(options.get(name)) >> 20 : otherwise;
+  private static long sizeInMebibytes(Map<String, String> options, String name, long defaultValue) {
+    return options.containsKey(name) ? Long.parseLong(options.get(name)) >> 20 : defaultValue;
   }
 }

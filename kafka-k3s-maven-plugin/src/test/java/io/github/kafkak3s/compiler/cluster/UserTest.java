@@ -29,7 +29,7 @@ class UserTest {
    * letters, upper-case letters, digits and symbols.
    */
   @Test
-  void noTwoUsersShareASecret() {
+  void distinctUsersGetDistinctSecretNames() {
     List<String> characters = List.of("a", "5", "f", "_", "-", ".", "A", "@");
     Set<String> names = new HashSet<>(characters);
     for (int i = 0; i < 3; i++) {

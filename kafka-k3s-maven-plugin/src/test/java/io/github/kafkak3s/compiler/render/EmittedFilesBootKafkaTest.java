@@ -252,8 +252,8 @@ class EmittedFilesBootKafkaTest {
   }
 
   private static Set<String> locallyChangedSettings(LocalCluster cluster) {
-    return cluster.replacements().stream()
-        .map(LocalChange::what)
+    return cluster.localChanges().stream()
+        .map(LocalChange::subject)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -286,8 +286,9 @@ class EmittedFilesBootKafkaTest {
         + ".svc.cluster.local:" + service.textAt("spec", "ports", "0", "port");
   }
 
-  private static String controllerAddresses(Map<String, Properties> emitted) {
-    String voters = emitted.values().iterator().next().getProperty("controller.quorum.voters");
+  private static String controllerAddresses(Map<String, Properties> propertiesByPod) {
+    String voters =
+        propertiesByPod.values().iterator().next().getProperty("controller.quorum.voters");
     return voters.replaceAll("[0-9]+@", "");
   }
 
@@ -317,9 +318,10 @@ class EmittedFilesBootKafkaTest {
   }
 
   /** Returns the broker addresses that the generated files advertise to clients. */
-  private static Map<Integer, LabClient.Node> advertisedBrokers(Map<String, Properties> emitted) {
+  private static Map<Integer, LabClient.Node> advertisedBrokers(
+      Map<String, Properties> propertiesByPod) {
     Map<Integer, LabClient.Node> nodes = new TreeMap<>();
-    for (Properties file : emitted.values()) {
+    for (Properties file : propertiesByPod.values()) {
       for (String listener : file.getProperty("advertised.listeners", "").split(",")) {
         if (listener.startsWith("CLIENT://")) {
           String[] address = listener.substring("CLIENT://".length()).split(":");
@@ -337,8 +339,8 @@ class EmittedFilesBootKafkaTest {
     return nodes;
   }
 
-  private static Set<Integer> controllerIds(Map<String, Properties> emitted) {
-    return emitted.values().stream()
+  private static Set<Integer> controllerIds(Map<String, Properties> propertiesByPod) {
+    return propertiesByPod.values().stream()
         .filter(file -> hasRole(file, "controller"))
         .map(file -> Integer.valueOf(file.getProperty("node.id")))
         .collect(Collectors.toCollection(TreeSet::new));

@@ -39,7 +39,7 @@ final class ExternalAccessProxy implements AutoCloseable {
    * The offset of the session ID in a ClientHello. It follows the record header, the handshake
    * header, the version and the random bytes.
    */
-  private static final int BEFORE_SESSION = 5 + 4 + 2 + 32;
+  private static final int SESSION_ID_OFFSET = 5 + 4 + 2 + 32;
 
   private final EmittedCluster cluster;
   private final Map<String, Integer> ports = new HashMap<>();
@@ -51,7 +51,7 @@ final class ExternalAccessProxy implements AutoCloseable {
 
   /** Chooses the target of a connection, reading the TLS ClientHello if necessary. */
   private interface Router {
-    Target of(InputStream greeting) throws IOException;
+    Target selectTarget(InputStream clientHello) throws IOException;
   }
 
   /** Opens the external ports of a cluster. */
@@ -103,9 +103,9 @@ final class ExternalAccessProxy implements AutoCloseable {
   }
 
   /** Returns the SNI host name from a ClientHello (RFC 8446 section 4.1.2, RFC 6066 section 3). */
-  private static String sniHostName(InputStream greeting) throws IOException {
-    DataInputStream in = new DataInputStream(greeting);
-    in.skipNBytes(BEFORE_SESSION);
+  private static String sniHostName(InputStream clientHello) throws IOException {
+    DataInputStream in = new DataInputStream(clientHello);
+    in.skipNBytes(SESSION_ID_OFFSET);
     in.skipNBytes(in.readUnsignedByte());
     in.skipNBytes(in.readUnsignedShort());
     in.skipNBytes(in.readUnsignedByte());
@@ -126,23 +126,23 @@ final class ExternalAccessProxy implements AutoCloseable {
     return List.of(ADDRESS + " " + String.join(" ", names));
   }
 
-  private void open(String port, Router way) throws IOException {
+  private void open(String port, Router router) throws IOException {
     ServerSocket door =
         new ServerSocket(Integer.parseInt(port), 50, InetAddress.getByName(ADDRESS));
     serverSockets.add(door);
     start(() -> {
       while (true) {
         Socket client = door.accept();
-        start(() -> forward(client, way));
+        start(() -> forward(client, router));
       }
     });
   }
 
-  private static void forward(Socket client, Router way) throws IOException {
+  private static void forward(Socket client, Router router) throws IOException {
     try (client) {
       InputStream in = new BufferedInputStream(client.getInputStream());
       in.mark(MAX_CLIENT_HELLO_BYTES);
-      Target target = way.of(in);
+      Target target = router.selectTarget(in);
       in.reset();
       try (Socket broker = connect(target)) {
         start(() -> copy(in, client, broker));

@@ -78,15 +78,16 @@ class K8sModelsTest {
         "apiVersion: apps/v1 | apiVersion: v1 | apiVersion",
         "kind: StatefulSet | kind: Statefulset | Statefulset",
       })
-  void rejectsInvalidManifest(String good, String bad, String word) throws Exception {
+  void rejectsInvalidManifest(String validText, String invalidText, String expectedError)
+      throws Exception {
     String text = Manifest.of(LabBundles.bundle("three-combined")).stream()
         .filter(manifest -> manifest.hasKind("StatefulSet"))
         .findFirst()
         .orElseThrow()
         .text();
-    String broken = text.replaceFirst(java.util.regex.Pattern.quote(good), bad);
+    String broken = text.replaceFirst(java.util.regex.Pattern.quote(validText), invalidText);
     assertNotEquals(text, broken);
     List<String> problems = models.validateDocument(broken);
-    assertTrue(problems.toString().contains(word), problems::toString);
+    assertTrue(problems.toString().contains(expectedError), problems::toString);
   }
 }

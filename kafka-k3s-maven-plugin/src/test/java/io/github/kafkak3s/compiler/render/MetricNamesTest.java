@@ -32,8 +32,9 @@ class MetricNamesTest {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
   /** Compares an exporter's metric and label names with the golden file, or updates that file. */
-  static void check(String version, String told) throws IOException {
-    Set<String> metrics = told.lines()
+  static void check(String version, String exporterOutput) throws IOException {
+    Set<String> metrics = exporterOutput
+        .lines()
         .filter(line -> !line.startsWith("#"))
         .map(line -> line.replaceFirst("\\{.*", "") + " "
             + LABEL
@@ -64,7 +65,7 @@ class MetricNamesTest {
     }
   }
 
-  private static String wordIfExported(String told, String word) {
-    return told.contains(word) ? word : "";
+  private static String wordIfExported(String exportedMetrics, String word) {
+    return exportedMetrics.contains(word) ? word : "";
   }
 }

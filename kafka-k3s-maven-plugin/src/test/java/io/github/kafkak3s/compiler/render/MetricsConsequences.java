@@ -45,7 +45,7 @@ class MetricsConsequences {
    * The number of records left unread. It is one more than the partition count, so that at least
    * one partition gets more than one record.
    */
-  private static final int UNREAD = 13;
+  private static final int UNREAD_RECORDS = 13;
 
   private static final String BROKERS = "kafka_brokers == ";
 
@@ -81,36 +81,36 @@ class MetricsConsequences {
   @Reproduces({})
   void alertsFireOnlyForTheirCauses(String release) throws Exception {
     runMonitoredScenario(release, false, (cluster, lab) -> {
-      lab.cause("a certificate expires within a day");
+      lab.beginFailure("a certificate expires within a day");
       lab.awaitAlert("KafkaCertificateExpires");
       performRollingUpdate(cluster, lab);
       String fired = lab.query("max_over_time("
           + "ALERTS{alertstate=\"firing\",alertname!=\"KafkaCertificateExpires\"}[1h])");
       assertFalse(fired.contains("\"value\""), fired);
-      lab.cause("a group reads no more");
-      for (int record = 0; record < UNREAD; record++) {
+      lab.beginFailure("a group reads no more");
+      for (int record = 0; record < UNREAD_RECORDS; record++) {
         assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "unread"));
       }
       lab.awaitAlert("KafkaGroupFallsBehind");
       LocalPod last = cluster.pods().get(cluster.pods().size() - 1);
       createUnreplicatedTopic(cluster, last.id());
       lab.await("kafka_partition_replicas{topic=\"single\"}");
-      lab.cause("a broker is killed");
+      lab.beginFailure("a broker is killed");
       last.kill();
       lab.awaitAlert("KafkaPartitionWithoutLeader");
       lab.awaitAlert("KafkaBrokerMissing");
       lab.awaitAlert("KafkaPartitionsLackCopies");
       assertEquals(Optional.empty(), last.start());
       LocalBundles.await(last, State.READY);
-      lab.cause("the exporter is killed");
+      lab.beginFailure("the exporter is killed");
       lab.killExporter();
       lab.awaitAlert("KafkaUnwatched");
-      System.out.println("Kafka " + release + "\n" + lab.fired());
+      System.out.println("Kafka " + release + "\n" + lab.firedAlertsReport());
     });
   }
 
   /** Runs a scenario with the bundle's exporter, against either all brokers or a single node. */
-  private void runMonitoredScenario(String release, boolean isFolded, Scenario drill)
+  private void runMonitoredScenario(String release, boolean isSingleNode, Scenario scenario)
       throws Exception {
     assumeTrue(
         Files.isExecutable(MetricsLab.PROGRAMS.resolve("prometheus")),
@@ -122,7 +122,7 @@ class MetricsConsequences {
         bundle.clusters().get(0),
         LocalBundles.jars(release),
         new LocalSettings(
-            directory.resolve("run"), Addressing.OWN_PORTS, Optional.empty(), isFolded))) {
+            directory.resolve("run"), Addressing.OWN_PORTS, Optional.empty(), isSingleNode))) {
       LocalBundles.startAndAwaitReady(cluster);
       provision(bundle, cluster);
       assertEquals(UserClient.DONE, client(cluster, "shop").write("placed", "one"));
@@ -130,7 +130,7 @@ class MetricsConsequences {
       try (MetricsLab lab = new MetricsLab(cluster, files, directory)) {
         lab.await(BROKERS + cluster.pods().size());
         lab.await("kafka_consumer_group_lag_sum == 0");
-        drill.run(cluster, lab);
+        scenario.run(cluster, lab);
       }
     }
   }
@@ -144,7 +144,7 @@ class MetricsConsequences {
   }
 
   private static UserClient client(LocalCluster cluster, String user) throws Exception {
-    return UserClient.of(cluster.users().orElseThrow().resolve(user + ".properties"));
+    return UserClient.of(cluster.userConfigDirectory().orElseThrow().resolve(user + ".properties"));
   }
 
   /** Creates a topic whose only replica is on the given broker. */

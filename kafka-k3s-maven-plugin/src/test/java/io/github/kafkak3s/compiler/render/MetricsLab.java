@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 
 /**
  * Runs the real exporter against local brokers, and a real Prometheus with the generated alerts.
- * Alert durations are scaled so that one minute takes {@value #PACE} seconds.
+ * Alert durations are scaled so that one minute takes {@value #SECONDS_PER_MINUTE} seconds.
  */
 final class MetricsLab implements AutoCloseable {
   /** The directory that contains the {@code otelcol-contrib} and {@code prometheus} binaries. */
   static final Path PROGRAMS = Path.of(System.getProperty("kafka-k3s.metrics", "programs"));
 
   /** The number of seconds that replaces each minute in the alert rules. */
-  static final int PACE = 3;
+  static final int SECONDS_PER_MINUTE = 3;
 
   private static final String USER = "exporter";
   private static final Pattern MINUTES = Pattern.compile("\\b([0-9]+)m\\b");
@@ -46,7 +46,7 @@ final class MetricsLab implements AutoCloseable {
    * The alerts that keep firing until the end of the test. The certificate alert is among them
    * because the test certificates expire within a day.
    */
-  private static final String LASTING = "KafkaGroupFallsBehind|KafkaCertificateExpires";
+  private static final String PERSISTENT_ALERTS = "KafkaGroupFallsBehind|KafkaCertificateExpires";
 
   private static final String PROMETHEUS = """
       global: {scrape_interval: 2s, evaluation_interval: 2s}
@@ -67,7 +67,8 @@ final class MetricsLab implements AutoCloseable {
    * Starts the exporter and Prometheus, configured from the bundle's Deployment and PrometheusRule.
    */
   MetricsLab(LocalCluster cluster, Path bundle, Path directory) throws Exception {
-    Properties options = UserClient.of(cluster.users().orElseThrow().resolve(USER + ".properties"))
+    Properties options = UserClient.of(
+            cluster.userConfigDirectory().orElseThrow().resolve(USER + ".properties"))
         .options();
     Path authority = Files.writeString(
         directory.resolve("ca.crt"), options.getProperty("ssl.truststore.certificates"));
@@ -103,7 +104,9 @@ final class MetricsLab implements AutoCloseable {
         YamlWriter.write(YamlTrees.of(findObjectOfKind(bundle, "PrometheusRule").at("spec")));
     Files.writeString(
         directory.resolve("alerts.yaml"),
-        MINUTES.matcher(alerts).replaceAll(found -> PACE * Integer.parseInt(found.group(1)) + "s"));
+        MINUTES
+            .matcher(alerts)
+            .replaceAll(found -> SECONDS_PER_MINUTE * Integer.parseInt(found.group(1)) + "s"));
     Files.writeString(directory.resolve("prometheus.yaml"), PROMETHEUS.formatted(exporterPort));
     prometheus = start(
         directory.resolve("prometheus.log"),
@@ -186,9 +189,9 @@ final class MetricsLab implements AutoCloseable {
    * Begins a new failure scenario. Waits for temporary alerts to clear, then records the
    * description of the failure and starts the timer that {@link #awaitAlert} reads.
    */
-  void cause(String what) throws InterruptedException {
-    await("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + LASTING + "\"})");
-    cause = what;
+  void beginFailure(String description) throws InterruptedException {
+    await("absent(ALERTS{alertstate=\"firing\",alertname!~\"" + PERSISTENT_ALERTS + "\"})");
+    cause = description;
     begin = System.nanoTime();
   }
 
@@ -201,7 +204,7 @@ final class MetricsLab implements AutoCloseable {
   }
 
   /** Returns one line per awaited alert, with its cause and the time it took to fire. */
-  String fired() {
+  String firedAlertsReport() {
     return String.join("\n", fired);
   }
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
-  private static final Cluster WATCHED =
+  private static final Cluster CLUSTER_WITH_METRICS =
       Clusters.smallest("{spec: {metrics: {podMonitor: true, alerts: true, dashboard: true}}}");
 
   @Test
   void enablingMetricsLeavesOtherObjectsUnchanged() {
-    List<RenderedObject> watched = render(WATCHED);
+    List<RenderedObject> watched = render(CLUSTER_WITH_METRICS);
     List<RenderedObject> before = render(Clusters.smallest());
     assertTrue(watched.containsAll(before), "no pod of Kafka restarts");
     assertEquals(before.size() + 5, watched.size());
@@ -25,7 +25,7 @@ class MetricsTest {
 
   @Test
   void scopesAlertsAndDashboardToCluster() {
-    List<RenderedObject> objects = render(WATCHED);
+    List<RenderedObject> objects = render(CLUSTER_WITH_METRICS);
     Map<String, Object> alerts = PatchesTest.treeOfFile(objects, "kafka-prometheusrule.yaml");
     for (Object alert : Trees.listAt(alerts, "spec", "groups", 0, "rules")) {
       String expression = (String) Trees.valueAt(alert, "expr");

@@ -39,14 +39,14 @@ import net.jqwik.api.Provide;
  * image.
  */
 class RenderedClustersTest {
-  private static final Predicate<Pool> EVERY = pool -> true;
+  private static final Predicate<Pool> ALL_POOLS = pool -> true;
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
   void selectorsMatchExactlyTheIntendedPods(@ForAll("clusters") Cluster cluster) {
     Map<String, Map<String, Object>> objects = render(cluster);
     Map<String, Map<String, String>> pods = podLabels(cluster, objects);
     assertEquals(
-        podNamesOfPools(cluster, EVERY),
+        podNamesOfPools(cluster, ALL_POOLS),
         podsMatchingSelector(pods, objects.get("orders-service.yaml"), "spec", "selector"));
     assertEquals(
         podNamesOfPools(cluster, pool -> pool.has(Role.BROKER)),
@@ -54,10 +54,10 @@ class RenderedClustersTest {
             pods, objects.get("orders-bootstrap-service.yaml"), "spec", "selector"));
     Map<String, Object> policy = objects.get("orders-networkpolicy.yaml");
     assertEquals(
-        podNamesOfPools(cluster, EVERY),
+        podNamesOfPools(cluster, ALL_POOLS),
         podsMatchingSelector(pods, policy, "spec", "podSelector", "matchLabels"));
     assertEquals(
-        podNamesOfPools(cluster, EVERY),
+        podNamesOfPools(cluster, ALL_POOLS),
         podsMatchingSelector(
             pods, policy, "spec", "ingress", 0, "from", 0, "podSelector", "matchLabels"));
     for (Budget budget : cluster.budgets()) {
@@ -303,9 +303,9 @@ class RenderedClustersTest {
     return labels;
   }
 
-  private static Set<String> podNamesOfPools(Cluster cluster, Predicate<Pool> which) {
+  private static Set<String> podNamesOfPools(Cluster cluster, Predicate<Pool> poolFilter) {
     return cluster.pools().stream()
-        .filter(which)
+        .filter(poolFilter)
         .flatMap(pool -> pool.nodes().stream().map(ClusterNode::podName))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -96,9 +96,10 @@ public class SecuredClusterTest {
     assertRefused("Ssl", cluster, cluster.clientWithCertificate(name, 9094, true), "reach", topic);
   }
 
-  static void assertRefused(String words, EmittedCluster cluster, Path client, String... request)
+  static void assertRefused(
+      String expectedError, EmittedCluster cluster, Path client, String... request)
       throws Exception {
     String refusal = cluster.connectAs(client).expectFailure(request);
-    assertTrue(refusal.contains(words), () -> words + " expected: " + refusal);
+    assertTrue(refusal.contains(expectedError), () -> expectedError + " expected: " + refusal);
   }
 }

@@ -37,7 +37,7 @@ public class TlsConsequences {
   private static final String OPEN = PLAIN + "  tls: {secret: kafka-tls, plaintext: open}\n";
   private static final String TLS = PLAIN + "  tls: {secret: kafka-tls}\n";
 
-  private static final String LOGIN = """
+  private static final String AUTHENTICATION = """
         authentication: scram-sha-512
         users: {ops: {superUser: true}}
       """;
@@ -54,18 +54,18 @@ public class TlsConsequences {
    * time for which writes were blocked.
    */
   private static void applyChangeAndRoll(
-      EmittedCluster cluster, String what, String kafkaYaml, LiveTraffic... traffic)
+      EmittedCluster cluster, String description, String kafkaYaml, LiveTraffic... traffic)
       throws Exception {
     cluster.change(kafkaYaml);
     CompletableFuture<Void> job = CompletableFuture.runAsync(cluster::provision);
-    performRollingUpdate(cluster, what, traffic);
+    performRollingUpdate(cluster, description, traffic);
     job.join();
   }
 
   private static void performRollingUpdate(
-      EmittedCluster cluster, String what, LiveTraffic... traffic) throws Exception {
+      EmittedCluster cluster, String description, LiveTraffic... traffic) throws Exception {
     long pause = cluster.roll(traffic);
-    System.out.println(what + ": writes paused for at most " + pause + " ms");
+    System.out.println(description + ": writes paused for at most " + pause + " ms");
   }
 
   @Reproduces("KK9515")
@@ -73,15 +73,18 @@ public class TlsConsequences {
     String plaintext = PLAIN.formatted(release);
     try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
       cluster.boot();
-      LiveTraffic plain = cluster.write("plain", cluster.plainClient(9092));
-      applyChangeAndRoll(cluster, "to used", USED.formatted(release) + LOGIN, plain);
-      LiveTraffic secured = cluster.write("secured", cluster.client("kafka-user-ops"));
-      applyChangeAndRoll(cluster, "to open", OPEN.formatted(release) + LOGIN, plain, secured);
+      LiveTraffic plain = cluster.startTraffic("plain", cluster.plainClient(9092));
+      applyChangeAndRoll(cluster, "to used", USED.formatted(release) + AUTHENTICATION, plain);
+      LiveTraffic secured = cluster.startTraffic("secured", cluster.client("kafka-user-ops"));
+      applyChangeAndRoll(
+          cluster, "to open", OPEN.formatted(release) + AUTHENTICATION, plain, secured);
       assertNothingLost(plain);
-      applyChangeAndRoll(cluster, "to closed", TLS.formatted(release) + LOGIN, secured);
-      applyChangeAndRoll(cluster, "back to open", OPEN.formatted(release) + LOGIN, secured);
-      plain = cluster.write("again", cluster.plainClient(9092));
-      applyChangeAndRoll(cluster, "back to used", USED.formatted(release) + LOGIN, plain, secured);
+      applyChangeAndRoll(cluster, "to closed", TLS.formatted(release) + AUTHENTICATION, secured);
+      applyChangeAndRoll(
+          cluster, "back to open", OPEN.formatted(release) + AUTHENTICATION, secured);
+      plain = cluster.startTraffic("again", cluster.plainClient(9092));
+      applyChangeAndRoll(
+          cluster, "back to used", USED.formatted(release) + AUTHENTICATION, plain, secured);
       assertNothingLost(secured);
       applyChangeAndRoll(cluster, "back to plaintext", plaintext, plain);
       assertNothingLost(plain);
@@ -93,7 +96,7 @@ public class TlsConsequences {
     String plaintext = PLAIN.formatted(release);
     try (EmittedCluster cluster = EmittedCluster.of(release, plaintext)) {
       cluster.boot();
-      LiveTraffic plain = cluster.write("plain", cluster.plainClient(9092));
+      LiveTraffic plain = cluster.startTraffic("plain", cluster.plainClient(9092));
       cluster.change(TLS.formatted(release));
       assertUpdatedNodeIsIsolated(cluster);
       cluster.change(plaintext + "  listeners: {QUORUM: {port: 9093, for: controllers}}\n");
@@ -112,7 +115,7 @@ public class TlsConsequences {
         .configure(BareNodes.withShortRegistrationTimeout(last.options()))
         .start();
     BareNode.ProcessResult ended = last.awaitExit();
-    assertTrue(ended.exit() != 0, ended::toString);
+    assertTrue(ended.exitCode() != 0, ended::toString);
   }
 
   @Reproduces("KK9512")
@@ -122,13 +125,15 @@ public class TlsConsequences {
     String both = "    CLIENT_TLS: {port: 9095, for: clients, authentication: none}\n" + login;
     try (EmittedCluster cluster = EmittedCluster.of(release, tls)) {
       cluster.boot();
-      LiveTraffic open = cluster.write("open", cluster.client("kafka-client"));
-      applyChangeAndRoll(cluster, "logins beside", tls + LOGIN + "  listeners:\n" + both, open);
-      LiveTraffic known = cluster.write("known", cluster.client("kafka-user-ops"));
+      LiveTraffic open = cluster.startTraffic("open", cluster.client("kafka-client"));
+      applyChangeAndRoll(
+          cluster, "logins beside", tls + AUTHENTICATION + "  listeners:\n" + both, open);
+      LiveTraffic known = cluster.startTraffic("known", cluster.client("kafka-user-ops"));
       assertNothingLost(open);
       // Also renew the certificate, as may happen during any update.
-      cluster.renew();
-      applyChangeAndRoll(cluster, "logins alone", tls + LOGIN + "  listeners:\n" + login, known);
+      cluster.renewCertificate();
+      applyChangeAndRoll(
+          cluster, "logins alone", tls + AUTHENTICATION + "  listeners:\n" + login, known);
       assertNothingLost(known);
       assertRefused("Timeout", cluster, cluster.client("kafka-client"), "reach", "open");
     }
@@ -141,7 +146,7 @@ public class TlsConsequences {
       cluster.boot();
       Authority old = cluster.authority();
       Authority next = old.createUnrelatedCaWithSameName();
-      LiveTraffic traffic = cluster.write("orders", cluster.clientTrusting(9095, old, next));
+      LiveTraffic traffic = cluster.startTraffic("orders", cluster.clientTrusting(9095, old, next));
       cluster.installCertificate(next, next);
       assertUpdatedNodeIsIsolated(cluster);
       for (Authority signer : List.of(old, next)) {

@@ -40,7 +40,7 @@ class EveryFieldTest {
    * The kafka.yaml sections that the source map treats as a unit, so that findings point to the
    * section instead of one of its fields.
    */
-  private static final List<String> WHOLE = List.of(
+  private static final List<String> ATOMIC_SECTIONS = List.of(
       "spec.image",
       "spec.logging",
       "spec.listeners",
@@ -57,7 +57,7 @@ class EveryFieldTest {
    * The kafka.yaml fields for which the source map cannot trace any generated value back to the
    * field.
    */
-  private static final List<String> UNTRACED = List.of(
+  private static final List<String> UNTRACEABLE_FIELDS = List.of(
       // These fields are used only by lint.
       "spec.target",
       "spec.guarantees",
@@ -85,7 +85,7 @@ class EveryFieldTest {
    * golden case, where a pool overrides {@code restart} and the disruption budget equals its
    * default.
    */
-  private static final String HIDDEN = "  restart: now\n  podDisruptionBudget: 2\n";
+  private static final String EXTRA_FIELDS = "  restart: now\n  podDisruptionBudget: 2\n";
 
   /** A cluster from a golden kafka.yaml. */
   private record Example(Path file, YamlMap tree) {
@@ -103,15 +103,16 @@ class EveryFieldTest {
       addExamples(file, Files.readString(file), examples);
     }
     Path smallest = CaseFiles.groupDirectory(GoldenBundles.GROUP).resolve("smallest/kafka.yaml");
-    addExamples(smallest, Files.readString(smallest) + HIDDEN, examples);
+    addExamples(smallest, Files.readString(smallest) + EXTRA_FIELDS, examples);
     return LanguageReference.sections().entrySet().stream()
         // Skip the fields of list items, because lists are copied to the manifests as a whole.
         .filter(map -> !map.getKey().isEmpty() && !map.getKey().contains("[]"))
         .flatMap(map -> map.getValue().fields().stream()
             .filter(field -> !field.required())
             .map(field -> map.getKey() + "." + field.name()))
-        .filter(field -> UNTRACED.stream().noneMatch(each -> (field + ".").startsWith(each + ".")))
-        .filter(field -> WHOLE.stream().noneMatch(map -> field.startsWith(map + ".")))
+        .filter(field ->
+            UNTRACEABLE_FIELDS.stream().noneMatch(each -> (field + ".").startsWith(each + ".")))
+        .filter(field -> ATOMIC_SECTIONS.stream().noneMatch(map -> field.startsWith(map + ".")))
         .map(field -> dynamicTest(field, () -> assertRenderedAndMappedBack(field, examples)));
   }
 

@@ -109,7 +109,7 @@ final class LanguageReference {
     for (Field<?, ?> field : shape.fields()) {
       page.append("| `").append(field.name()).append("` | ");
       page.append(escapeTableCell(field.type().describeForReferencePage(types))).append(" | ");
-      page.append(field.required() ? "**required**" : escapeTableCell(field.defaultWords()))
+      page.append(field.required() ? "**required**" : escapeTableCell(field.defaultDescription()))
           .append(" | ");
       page.append(escapeTableCell(field.doc())).append(" |\n");
     }

@@ -83,14 +83,14 @@ final class ApiServer {
   /**
    * Adds a request.
    *
-   * @param sub the subresource; empty for none
+   * @param subresource the subresource; empty for none
    * @param old the existing object
    * @param object the new object; null for a deletion
    */
   void addRequest(
       String name,
       String operation,
-      String sub,
+      String subresource,
       Map<String, Object> old,
       Map<String, Object> object,
       Map<String, Object> options) {
@@ -100,11 +100,13 @@ final class ApiServer {
     Map<String, Object> request = new LinkedHashMap<>();
     request.put("name", name);
     request.put("operation", operation);
-    request.put("group", sub.equals("scale") ? "apps" : api.substring(0, Math.max(0, slash)));
+    request.put(
+        "group", subresource.equals("scale") ? "apps" : api.substring(0, Math.max(0, slash)));
     request.put("version", api.substring(slash + 1));
     request.put("kind", kind);
-    request.put("resource", sub.equals("scale") ? "statefulsets" : pluralResourceName(kind));
-    request.put("sub", sub);
+    request.put(
+        "resource", subresource.equals("scale") ? "statefulsets" : pluralResourceName(kind));
+    request.put("sub", subresource);
     Map<?, ?> metadata = (Map<?, ?>) old.get("metadata");
     Object namespace = kind.equals("Namespace") ? metadata.get("name") : metadata.get("namespace");
     request.put("namespace", namespace == null ? "" : namespace);

@@ -70,8 +70,8 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
   }
 
   /** Compares the output with the expected part of the file. */
-  void check(String said) throws IOException {
-    Golden.check(file, joinLines(before) + END + joinLines(after) + END + said);
+  void check(String actualOutput) throws IOException {
+    Golden.check(file, joinLines(before) + END + joinLines(after) + END + actualOutput);
   }
 
   /** Returns the bundles before the change. */
@@ -110,8 +110,8 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
     return withReplacedText("{name: kafka}", metadata);
   }
 
-  private TransitionCase withReplacedText(String text, String other) {
-    return new TransitionCase(file, before, after, smallest.replace(text, other));
+  private TransitionCase withReplacedText(String text, String replacement) {
+    return new TransitionCase(file, before, after, smallest.replace(text, replacement));
   }
 
   private static String joinLines(List<String> lines) {

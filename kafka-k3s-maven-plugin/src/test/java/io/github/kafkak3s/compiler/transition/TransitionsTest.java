@@ -45,8 +45,8 @@ class TransitionsTest {
             .collect(Collectors.joining())
         + changes.steps().values().stream()
             .flatMap(List::stream)
-            .map(step ->
-                "by hand: %s: %s\n  %s\n".formatted(step.rule().id(), step.what(), step.command()))
+            .map(step -> "by hand: %s: %s\n  %s\n"
+                .formatted(step.rule().id(), step.instruction(), step.command()))
             .collect(Collectors.joining())
         + changes.deletions().values().stream()
             .map(command -> "after kubectl apply: " + command + "\n")
@@ -139,7 +139,7 @@ class TransitionsTest {
     assertEquals(
         "create the Secrets that the pods need, unless they exist: "
             + "kafka-tls, kafka-user-reports, kafka-user-shop",
-        changes.steps().get("kafka").get(0).what());
+        changes.steps().get("kafka").get(0).instruction());
   }
 
   @Test

@@ -39,17 +39,16 @@ class NearestNameTest {
     "b, a",
     "ab, a"
   })
-  void suggestsNameForTypo(String written, String meant) {
-    assertEquals(Optional.of(meant), NearestName.of(written, FIELDS));
-    assertEquals("did you mean \"" + meant + "\"?", NearestName.didYouMeanHint(written, FIELDS));
+  void suggestsNameForTypo(String input, String expected) {
+    assertEquals(Optional.of(expected), NearestName.of(input, FIELDS));
+    assertEquals("did you mean \"" + expected + "\"?", NearestName.didYouMeanHint(input, FIELDS));
   }
 
   @ParameterizedTest
   @CsvSource({"storage", "xyz", "knxx", "configuration", "''"})
-  void suggestsNothingForDistantName(String written) {
-    assertEquals(
-        Optional.empty(), NearestName.of(written, List.of("metadata", "kind", "nodePools")));
-    assertEquals("", NearestName.didYouMeanHint(written, List.of("metadata", "kind", "nodePools")));
+  void suggestsNothingForDistantName(String input) {
+    assertEquals(Optional.empty(), NearestName.of(input, List.of("metadata", "kind", "nodePools")));
+    assertEquals("", NearestName.didYouMeanHint(input, List.of("metadata", "kind", "nodePools")));
   }
 
   @ParameterizedTest

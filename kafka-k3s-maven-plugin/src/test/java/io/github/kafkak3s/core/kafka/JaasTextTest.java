@@ -2,16 +2,16 @@ package io.github.kafkak3s.core.kafka;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.kafkak3s.core.kafka.JaasText.Fault;
 import io.github.kafkak3s.core.kafka.JaasText.Section;
+import io.github.kafkak3s.core.kafka.JaasText.SyntaxError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class JaasTextTest {
-  private static Optional<Fault> fault(String file) {
-    return JaasText.parseFile(file).orElseThrow().fault();
+  private static Optional<SyntaxError> fault(String file) {
+    return JaasText.parseFile(file).orElseThrow().syntaxError();
   }
 
   @Test
@@ -19,7 +19,7 @@ class JaasTextTest {
     JaasText text = JaasText.parseFile(
             "/* who */ client.KafkaServer {\n a.B required // one\n user_a=\"x;y\" z=w; };")
         .orElseThrow();
-    assertEquals(Optional.empty(), text.fault());
+    assertEquals(Optional.empty(), text.syntaxError());
     Section section = text.sections().get(0);
     assertEquals("client.KafkaServer", section.name());
     assertEquals(Map.of("user_a", "x;y", "z", "w"), section.modules().get(0).options());
@@ -28,26 +28,27 @@ class JaasTextTest {
   @Test
   void reportsLineOfMissingSemicolon() {
     String last = "a semicolon after the last option";
-    assertEquals(Optional.of(new Fault(2, last)), fault("A { a.B required\n c=\"d\"\n};"));
-    assertEquals(Optional.of(new Fault(1, last)), fault("A { a.B required\n a.C required; };"));
+    assertEquals(Optional.of(new SyntaxError(2, last)), fault("A { a.B required\n c=\"d\"\n};"));
     assertEquals(
-        Optional.of(new Fault(2, "a semicolon after the closing brace")),
+        Optional.of(new SyntaxError(1, last)), fault("A { a.B required\n a.C required; };"));
+    assertEquals(
+        Optional.of(new SyntaxError(2, "a semicolon after the closing brace")),
         fault("A { a.B required;\n}\nC { a.B required; };"));
   }
 
   @Test
   void numbersNeedQuotes() {
     assertEquals(
-        Optional.of(new Fault(1, "the value of an option")),
-        JaasText.option("a.B required password=123;").orElseThrow().fault());
+        Optional.of(new SyntaxError(1, "the value of an option")),
+        JaasText.parsePropertyValue("a.B required password=123;").orElseThrow().syntaxError());
   }
 
   @Test
   void allowsPlaceholderOnlyInQuotedValue() {
-    JaasText text = JaasText.option("a.B required password=\"\0\";").orElseThrow();
+    JaasText text = JaasText.parsePropertyValue("a.B required password=\"\0\";").orElseThrow();
     assertEquals(List.of("\0"), List.copyOf(modules(text).get(0).options().values()));
-    assertEquals(Optional.empty(), JaasText.option("a.B required \0;"));
-    assertEquals(Optional.empty(), JaasText.option("\0"));
+    assertEquals(Optional.empty(), JaasText.parsePropertyValue("a.B required \0;"));
+    assertEquals(Optional.empty(), JaasText.parsePropertyValue("\0"));
   }
 
   private static List<JaasText.Module> modules(JaasText text) {

@@ -286,7 +286,7 @@ class OptionCatalogueTest {
     "${a:b, false",
     "$, false"
   })
-  void detectsConfigProviderReferences(String value, boolean isThere) {
-    assertEquals(isThere, ProviderReference.isIn(value));
+  void detectsConfigProviderReferences(String value, boolean hasReference) {
+    assertEquals(hasReference, ProviderReference.isIn(value));
   }
 }

@@ -17,9 +17,10 @@ class ApiKindsTest {
     "apps, StatefullSet, apps/v1, StatefulSet",
     "policy, PodDisruptionBugdet, policy/v1, PodDisruptionBudget",
   })
-  void suggestsIntendedKind(String group, String kind, String apiVersion, String meant) {
+  void suggestsIntendedKind(String group, String kind, String apiVersion, String expectedKind) {
     assertEquals(
-        Optional.of(new ApiKinds.Served(apiVersion, meant)), ApiKinds.suggest(group, kind));
+        Optional.of(new ApiKinds.VersionedKind(apiVersion, expectedKind)),
+        ApiKinds.suggest(group, kind));
   }
 
   @ParameterizedTest

@@ -35,14 +35,14 @@ class NamesTest {
     "port, kafka_client, false",
     "port, a--b, false"
   })
-  void validatesNameSyntax(String what, String text, boolean isRight) {
-    Function<String, Optional<String>> check = switch (what) {
+  void validatesNameSyntax(String syntax, String text, boolean isValid) {
+    Function<String, Optional<String>> check = switch (syntax) {
       case "label" -> Names::checkDnsLabel;
       case "subdomain" -> Names::checkDnsSubdomain;
       case "value" -> Names::checkLabelValue;
       case "key" -> Names::checkLabelKey;
       default -> Names::checkPortName;
     };
-    assertEquals(isRight, check.apply(text).isEmpty(), text);
+    assertEquals(isValid, check.apply(text).isEmpty(), text);
   }
 }

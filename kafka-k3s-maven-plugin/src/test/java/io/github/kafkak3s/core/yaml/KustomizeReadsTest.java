@@ -25,10 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KustomizeReadsTest {
   /** Characters that Kustomize 5.5 to 5.8 cannot round-trip, however they are escaped. */
-  private static final Pattern BEYOND_KUSTOMIZE = Pattern.compile("[\u007F-\u009F\uFFFE\uFFFF]");
+  private static final Pattern UNSUPPORTED_CHARACTERS =
+      Pattern.compile("[\u007F-\u009F\uFFFE\uFFFF]");
 
   /** Matches non-string scalars in the YAML 1.2 core schema, plus go-yaml's integers. */
-  private static final Pattern NOT_A_TEXT = Pattern.compile(
+  private static final Pattern NON_STRING_SCALAR = Pattern.compile(
       "|~|null|Null|NULL|true|True|TRUE|false|False|FALSE|0x[0-9a-fA-F]+|0o[0-7]+|0b[01]+"
           + "|[-+]?(\\.[0-9]+|[0-9][0-9_]*(\\.[0-9]*)?)([eE][-+]?[0-9]{1,2})?"
           + "|[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
@@ -63,7 +64,7 @@ class KustomizeReadsTest {
     while (texts.size() < 1_000) {
       texts.add(NastyTexts.randomText(random));
     }
-    texts.removeIf(text -> BEYOND_KUSTOMIZE.matcher(text).find());
+    texts.removeIf(text -> UNSUPPORTED_CHARACTERS.matcher(text).find());
     Map<String, Object> data = new LinkedHashMap<>();
     Map<String, Object> annotations = new LinkedHashMap<>();
     List<Object> list = new ArrayList<>();
@@ -141,7 +142,8 @@ class KustomizeReadsTest {
       return list.items().stream().map(KustomizeReadsTest::normalize).toList();
     }
     if (tree instanceof YamlScalar scalar) {
-      boolean retyped = scalar.isPlain() && NOT_A_TEXT.matcher(scalar.text()).matches();
+      boolean retyped =
+          scalar.isPlain() && NON_STRING_SCALAR.matcher(scalar.text()).matches();
       return (retyped ? "no text any more: " : "") + scalar.text();
     }
     return tree;

@@ -12,7 +12,7 @@ final class NastyTexts {
   /** The fixed test strings, without duplicates. */
   static final List<String> ALL = buildFixedTexts();
 
-  private static final List<String> SOUP = List.of(
+  private static final List<String> SYNTAX_FRAGMENTS = List.of(
       "a",
       "B",
       "0",
@@ -87,7 +87,7 @@ final class NastyTexts {
   static String randomText(Random random) {
     return switch (random.nextInt(6)) {
       case 0 -> ALL.get(random.nextInt(ALL.size()));
-      case 1 -> joinRandomParts(random, SOUP, "", 12);
+      case 1 -> joinRandomParts(random, SYNTAX_FRAGMENTS, "", 12);
       case 2 -> joinRandomParts(random, LINES, "\n", 6);
       case 3 ->
         NUMBER_STARTS.get(random.nextInt(NUMBER_STARTS.size()))
@@ -103,10 +103,11 @@ final class NastyTexts {
     };
   }
 
-  private static String joinRandomParts(Random random, List<String> parts, String with, int most) {
-    return IntStream.range(0, random.nextInt(most + 1))
+  private static String joinRandomParts(
+      Random random, List<String> parts, String separator, int maxParts) {
+    return IntStream.range(0, random.nextInt(maxParts + 1))
         .mapToObj(i -> parts.get(random.nextInt(parts.size())))
-        .collect(Collectors.joining(with));
+        .collect(Collectors.joining(separator));
   }
 
   private static List<String> buildFixedTexts() {

@@ -170,9 +170,9 @@ class YamlSourceTest {
     return read(bytes, 0);
   }
 
-  private Optional<String> read(byte[] bytes, int without) throws IOException {
+  private Optional<String> read(byte[] bytes, int bytesToDrop) throws IOException {
     Path file = directory.resolve("kafka.yaml");
-    Files.write(file, Arrays.copyOf(bytes, bytes.length - without));
+    Files.write(file, Arrays.copyOf(bytes, bytes.length - bytesToDrop));
     return YamlSource.read(file, "kafka.yaml", YamlLimits.LANGUAGE, findings);
   }
 

@@ -14,9 +14,10 @@ import java.util.Set;
  * @param brokers the pods that store partitions
  * @param volatilePods the pods that lose their data when they are deleted
  * @param topics the topics, with the replica placement that Kafka chose
- * @param isErased whether voters with empty disks are reformatted
+ * @param reformatsEmptyDisks whether voters with empty disks are reformatted
  */
-record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics, boolean isErased) {
+record BruteForce(
+    int voters, int brokers, int volatilePods, List<Topic> topics, boolean reformatsEmptyDisks) {
 
   /**
    * A topic and its replica placement.
@@ -30,10 +31,10 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
   /**
    * One assignment of pods to hosts.
    *
-   * @param held the pods on each host
+   * @param podsByHost the pods on each host
    * @param drains the sets of pods that draining one host may evict at once
    */
-  record Assignment(int[] held, Set<Integer> drains) {}
+  record Assignment(int[] podsByHost, Set<Integer> drains) {}
 
   /**
    * Returns, for each guarantee and failure type, the size of the smallest failure that breaks the
@@ -71,14 +72,14 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
       Assignment assignment,
       List<Integer> zoneOfHost,
       Map<Failure, Integer> found) {
-    int hosts = assignment.held().length;
+    int hosts = assignment.podsByHost().length;
     for (int chosen = 0; chosen < 1 << hosts; chosen++) {
       int byHost = 0;
       int byZone = 0;
       for (int host = 0; host < hosts; host++) {
         int zone = zoneOfHost.get(host);
-        byHost |= (chosen >>> host & 1) != 0 ? assignment.held()[host] : 0;
-        byZone |= zone >= 0 && (chosen >>> zone & 1) != 0 ? assignment.held()[host] : 0;
+        byHost |= (chosen >>> host & 1) != 0 ? assignment.podsByHost()[host] : 0;
+        byZone |= zone >= 0 && (chosen >>> zone & 1) != 0 ? assignment.podsByHost()[host] : 0;
       }
       recordIfBroken(found, Failure.NODE, Integer.bitCount(chosen), isBroken(promise, byHost, 0));
       boolean areZones =
@@ -122,8 +123,8 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
     };
   }
 
-  private boolean lacksQuorum(int away) {
-    return Integer.bitCount(voters & ~away) < Integer.bitCount(voters) / 2 + 1;
+  private boolean lacksQuorum(int downPods) {
+    return Integer.bitCount(voters & ~downPods) < Integer.bitCount(voters) / 2 + 1;
   }
 
   /**
@@ -131,7 +132,7 @@ record BruteForce(int voters, int brokers, int volatilePods, List<Topic> topics,
    * This includes records that were written while some pods were down.
    */
   private boolean isLost(int disks, int planned) {
-    if (isErased && lacksQuorum(disks)) {
+    if (reformatsEmptyDisks && lacksQuorum(disks)) {
       return true;
     }
     for (Topic topic : topics) {

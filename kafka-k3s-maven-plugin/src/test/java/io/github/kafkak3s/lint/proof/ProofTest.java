@@ -101,13 +101,13 @@ class ProofTest {
       return this;
     }
 
-    Manifests addDisruptionBudget(String name, String selector, String allows) {
+    Manifests addDisruptionBudget(String name, String selector, String budgetField) {
       texts.put(name + ".yaml", """
           apiVersion: policy/v1
           kind: PodDisruptionBudget
           metadata: {name: %s, namespace: kafka}
           spec: {selector: {matchLabels: {%s}}, %s}
-          """.formatted(name, selector, allows));
+          """.formatted(name, selector, budgetField));
       return this;
     }
 
@@ -155,12 +155,12 @@ class ProofTest {
       return this;
     }
 
-    Proof proof(LintContext intent) {
+    Proof proof(LintContext context) {
       SortedMap<String, String> files = new TreeMap<>();
       texts.forEach(
           (name, text) -> files.put(name, text.replace("@VOTERS@", String.join(",", voters))));
       ManifestSet set = ManifestSet.of(new Bundle("b", files), "", new Findings());
-      List<Proof> proofs = Proof.of(ManifestModel.of(set, intent, CATALOGUES));
+      List<Proof> proofs = Proof.of(ManifestModel.of(set, context, CATALOGUES));
       assertEquals(1, proofs.size());
       return proofs.get(0);
     }
@@ -203,11 +203,12 @@ class ProofTest {
    * unknown.
    */
   private static String toleranceRow(Proof proof, Promise promise) {
-    assertEquals("", proof.gap());
+    assertEquals("", proof.unprovableReason());
     return java.util.Arrays.stream(Failure.values())
-        .map(failure -> Optional.ofNullable(proof.breaks().get(promise).get(failure))
-            .map(each -> each.size() == 0 ? "no" : Integer.toString(each.toleratedFailures()))
-            .orElse("?"))
+        .map(
+            failure -> Optional.ofNullable(proof.smallestFailures().get(promise).get(failure))
+                .map(each -> each.size() == 0 ? "no" : Integer.toString(each.toleratedFailures()))
+                .orElse("?"))
         .collect(Collectors.joining(" "));
   }
 
@@ -399,7 +400,7 @@ class ProofTest {
         threeCombinedNodes()
             .addDisruptionBudget("odd", "app: kafka", "maxUnavailable: some")
             .proof()
-            .gap());
+            .unprovableReason());
   }
 
   @Test
@@ -443,13 +444,13 @@ class ProofTest {
             .addStatefulSet("a", 1, 0, "broker,controller")
             .addStatefulSet("b", 1, 0, "broker,controller")
             .proof()
-            .gap());
+            .unprovableReason());
     assertEquals(
         "a kustomization changes StatefulSet k",
         threeCombinedNodes()
             .kustomization("resources: [k.yaml]\ntransformers: [x.yaml]\n")
             .proof()
-            .gap());
+            .unprovableReason());
     Proof dynamic = manifests()
         .options("- {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: \"\"}")
         .addStatefulSet("k", 3, 0, "broker,controller")

@@ -21,7 +21,7 @@ final class RandomCluster {
   private record RandomWorkload(
       boolean isBroker, boolean isVoter, boolean isVolatile, int zone, int rolling, int budget) {}
 
-  private record Pod(String name, int maker, Optional<String> rack) {}
+  private record Pod(String name, int workloadIndex, Optional<String> rack) {}
 
   private final Random random;
   private final List<RandomWorkload> makers = new ArrayList<>();
@@ -90,7 +90,8 @@ final class RandomCluster {
   }
 
   private int brokers() {
-    return (int) pods.stream().filter(pod -> makers.get(pod.maker()).isBroker()).count();
+    return (int)
+        pods.stream().filter(pod -> makers.get(pod.workloadIndex()).isBroker()).count();
   }
 
   private int usedZones() {
@@ -101,12 +102,12 @@ final class RandomCluster {
   Map<Promise, Map<Failure, MinimalFailure>> computeWithFailureModel() {
     Map<Pod, List<String>> alike = new LinkedHashMap<>();
     pods.forEach(pod -> alike
-        .computeIfAbsent(new Pod("", pod.maker(), pod.rack()), key -> new ArrayList<>())
+        .computeIfAbsent(new Pod("", pod.workloadIndex(), pod.rack()), key -> new ArrayList<>())
         .add(pod.name()));
     List<Optional<String>> racks = new ArrayList<>();
     List<PodGroup> kinds = new ArrayList<>();
     alike.forEach((pod, names) -> {
-      RandomWorkload maker = makers.get(pod.maker());
+      RandomWorkload maker = makers.get(pod.workloadIndex());
       if (maker.isBroker() && !racks.contains(pod.rack())) {
         racks.add(pod.rack());
       }
@@ -115,23 +116,24 @@ final class RandomCluster {
           maker.isBroker(),
           maker.isVoter(),
           racks.indexOf(pod.rack()),
-          pod.maker(),
+          pod.workloadIndex(),
           maker.isVolatile(),
           maker.budget()));
     });
-    return Proof.breaks(new FailureModel(
+    return Proof.computeSmallestFailures(new FailureModel(
         kinds,
         topology(kinds),
         makers.stream().mapToInt(RandomWorkload::rolling).toArray(),
         evictable,
         Optional.of(topics),
-        OptionalInt.of(
-            (int) pods.stream().filter(pod -> makers.get(pod.maker()).isVoter()).count()),
+        OptionalInt.of((int) pods.stream()
+            .filter(pod -> makers.get(pod.workloadIndex()).isVoter())
+            .count()),
         Optional.of(isErased),
         true));
   }
 
-  private Topology topology(List<PodGroup> kinds) {
+  private Topology topology(List<PodGroup> podGroups) {
     List<Topology.NodeGroup> hosts = new ArrayList<>();
     if (isKnown) {
       zoneOfHost.stream()
@@ -140,21 +142,21 @@ final class RandomCluster {
           .forEach(zone -> hosts.add(new Topology.NodeGroup(
               zone, (int) zoneOfHost.stream().filter(zone::equals).count())));
     } else {
-      hosts.add(new Topology.NodeGroup(-1, Topology.ANY_NUMBER));
+      hosts.add(new Topology.NodeGroup(-1, Topology.UNLIMITED));
     }
-    long[] runsOn = new long[kinds.size()];
-    long[] byHost = new long[kinds.size()];
-    long[] byZone = new long[kinds.size()];
+    long[] runsOn = new long[podGroups.size()];
+    long[] byHost = new long[podGroups.size()];
+    long[] byZone = new long[podGroups.size()];
     List<Topology.Cap> caps = new ArrayList<>();
-    for (int kind = 0; kind < kinds.size(); kind++) {
-      int maker = kinds.get(kind).workload();
+    for (int kind = 0; kind < podGroups.size(); kind++) {
+      int maker = podGroups.get(kind).workload();
       for (int i = 0; i < hosts.size(); i++) {
         int zone = makers.get(maker).zone();
         runsOn[kind] |= zone < 0 || zone == hosts.get(i).zone() ? 1L << i : 0;
       }
       long same = 0;
-      for (int other = 0; other < kinds.size(); other++) {
-        int others = kinds.get(other).workload();
+      for (int other = 0; other < podGroups.size(); other++) {
+        int others = podGroups.get(other).workload();
         byHost[kind] |= apart[maker][others] ? 1L << other : 0;
         byZone[kind] |= zoneConflicts[maker][others] ? 1L << other : 0;
         same |= others == maker ? 1L << other : 0;
@@ -179,7 +181,7 @@ final class RandomCluster {
 
   private Map<Promise, Map<Failure, Integer>> bruteForce(List<Integer> zonesOfHosts) {
     List<Boolean> isBroker =
-        pods.stream().map(pod -> makers.get(pod.maker()).isBroker()).toList();
+        pods.stream().map(pod -> makers.get(pod.workloadIndex()).isBroker()).toList();
     List<BruteForce.Topic> placed = new ArrayList<>();
     List<Optional<String>> racks = new ArrayList<>();
     List<Integer> podOfBroker = new ArrayList<>();
@@ -203,11 +205,13 @@ final class RandomCluster {
       placed.add(new BruteForce.Topic(each.minIsr(), sets));
     }
     return new BruteForce(
-            toBitMask(
-                pods.stream().map(pod -> makers.get(pod.maker()).isVoter()).toList()),
+            toBitMask(pods.stream()
+                .map(pod -> makers.get(pod.workloadIndex()).isVoter())
+                .toList()),
             toBitMask(isBroker),
-            toBitMask(
-                pods.stream().map(pod -> makers.get(pod.maker()).isVolatile()).toList()),
+            toBitMask(pods.stream()
+                .map(pod -> makers.get(pod.workloadIndex()).isVolatile())
+                .toList()),
             placed,
             isErased)
         .findSmallestFailures(possibleRollingRestarts(), assignments(zonesOfHosts), zonesOfHosts);
@@ -225,7 +229,7 @@ final class RandomCluster {
   private Set<Integer> possibleRollingRestarts() {
     Set<Integer> rolls = new LinkedHashSet<>();
     for (int set = 0; set < 1 << pods.size(); set++) {
-      int[] count = countPodsBy(set, makers.size(), pod -> pod.maker());
+      int[] count = countPodsBy(set, makers.size(), pod -> pod.workloadIndex());
       boolean isAllowed = true;
       for (int maker = 0; maker < count.length; maker++) {
         isAllowed &= count[maker] <= makers.get(maker).rolling();
@@ -256,46 +260,48 @@ final class RandomCluster {
   }
 
   private void place(
-      int pod, int[] held, List<Integer> zonesOfHosts, List<BruteForce.Assignment> found) {
+      int pod, int[] podsByHost, List<Integer> zonesOfHosts, List<BruteForce.Assignment> found) {
     if (pod == pods.size()) {
-      found.add(new BruteForce.Assignment(held.clone(), possibleEvictions(held)));
+      found.add(new BruteForce.Assignment(podsByHost.clone(), possibleEvictions(podsByHost)));
       return;
     }
-    for (int host = 0; host < held.length; host++) {
-      if (mayRun(pod, host, held, zonesOfHosts)) {
-        held[host] |= 1 << pod;
-        place(pod + 1, held, zonesOfHosts, found);
-        held[host] &= ~(1 << pod);
+    for (int host = 0; host < podsByHost.length; host++) {
+      if (mayRun(pod, host, podsByHost, zonesOfHosts)) {
+        podsByHost[host] |= 1 << pod;
+        place(pod + 1, podsByHost, zonesOfHosts, found);
+        podsByHost[host] &= ~(1 << pod);
       }
     }
   }
 
-  private boolean mayRun(int pod, int host, int[] held, List<Integer> zonesOfHosts) {
-    int maker = pods.get(pod).maker();
+  private boolean mayRun(int pod, int host, int[] podsByHost, List<Integer> zonesOfHosts) {
+    int maker = pods.get(pod).workloadIndex();
     int zone = zonesOfHosts.get(host);
     boolean mayRun = makers.get(maker).zone() < 0 || makers.get(maker).zone() == zone;
     int together = 1;
     for (int other = 0; other < pod; other++) {
-      int others = pods.get(other).maker();
-      boolean isHere = (held[host] >>> other & 1) != 0;
+      int others = pods.get(other).workloadIndex();
+      boolean isHere = (podsByHost[host] >>> other & 1) != 0;
       together += isHere && others == maker ? 1 : 0;
       mayRun &= !isHere || !apart[maker][others];
-      for (int i = 0; i < held.length; i++) {
+      for (int i = 0; i < podsByHost.length; i++) {
         boolean isInZone = zone >= 0 && zonesOfHosts.get(i) == zone;
-        mayRun &= !isInZone || (held[i] >>> other & 1) == 0 || !zoneConflicts[maker][others];
+        mayRun &= !isInZone || (podsByHost[i] >>> other & 1) == 0 || !zoneConflicts[maker][others];
       }
     }
     return mayRun && together <= hostCap[maker];
   }
 
-  private Set<Integer> possibleEvictions(int[] held) {
+  private Set<Integer> possibleEvictions(int[] podsByHost) {
     Set<Integer> drains = new LinkedHashSet<>();
-    for (int host : held) {
+    for (int host : podsByHost) {
       for (int set = host; ; set = set - 1 & host) {
-        int[] count =
-            countPodsBy(set, evictable.length, pod -> makers.get(pod.maker()).budget());
-        int[] bound =
-            countPodsBy(set, 1, pod -> makers.get(pod.maker()).budget() == PodGroup.BOUND ? 0 : -1);
+        int[] count = countPodsBy(
+            set, evictable.length, pod -> makers.get(pod.workloadIndex()).budget());
+        int[] bound = countPodsBy(
+            set,
+            1,
+            pod -> makers.get(pod.workloadIndex()).budget() == PodGroup.SEVERAL_BUDGETS ? 0 : -1);
         boolean isAllowed = bound[0] == 0;
         for (int budget = 0; budget < count.length; budget++) {
           isAllowed &= count[budget] <= evictable[budget];

@@ -22,21 +22,21 @@ class ProofTextTest {
   private static final String CLUSTER = "kafka/k (3 brokers, 3 controllers)";
 
   /** Returns the headline for a cluster that survives the given number of failures of each type. */
-  private static String headline(Map<Failure, Integer> survived) {
-    return lines(survived).get(0);
+  private static String headline(Map<Failure, Integer> toleratedFailures) {
+    return lines(toleratedFailures).get(0);
   }
 
-  private static List<String> lines(Map<Failure, Integer> survived) {
-    return ProofText.lines(proof(survived));
+  private static List<String> lines(Map<Failure, Integer> toleratedFailures) {
+    return ProofText.lines(proof(toleratedFailures));
   }
 
-  private static String condition(Map<Failure, Integer> survived) {
-    return ProofText.headlineCaveat(proof(survived));
+  private static String condition(Map<Failure, Integer> toleratedFailures) {
+    return ProofText.headlineCaveat(proof(toleratedFailures));
   }
 
-  private static Proof proof(Map<Failure, Integer> survived) {
+  private static Proof proof(Map<Failure, Integer> toleratedFailures) {
     Map<Failure, MinimalFailure> smallest = new EnumMap<>(Failure.class);
-    survived.forEach((failure, number) -> smallest.put(
+    toleratedFailures.forEach((failure, number) -> smallest.put(
         failure,
         new MinimalFailure(
             number + 1, List.of(), Collections.nCopies(number + 1, List.of("k-0")), Cause.QUORUM)));

@@ -39,7 +39,7 @@ import java.util.Optional;
 /** Sample lint reports for the report format tests. */
 final class Reports {
   /** A string that breaks any writer that fails to escape its output. */
-  static final String NASTY =
+  static final String NEEDS_ESCAPING =
       "\"quoted\" <b>&amp; \\ \u0001\u001b[31m \t 100% a,b: é 😀 \n:: ]]> \u2028\uFFFE";
 
   private static final Path SEED = CaseFiles.groupDirectory("lint/seed/manifests");
@@ -76,13 +76,13 @@ final class Reports {
             "min.insync.replicas=3 is the replication factor",
             "any restart stalls acks=all",
             "set it to 2",
-            List.of(new Related(other, "replication factor 3"), new Related(place, NASTY)),
+            List.of(new Related(other, "replication factor 3"), new Related(place, NEEDS_ESCAPING)),
             "KK9001",
             Optional.empty(),
             new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec/x~1y", "0123456789abcdef0123456789abcdef"),
             false),
-        new Finding(GRACE, WARNING, place, NASTY, "")
+        new Finding(GRACE, WARNING, place, NEEDS_ESCAPING, "")
             .withIdentity(new Finding.Identity(
                 "apps StatefulSet kafka/kafka", "/spec", "1123456789abcdef0123456789abcdef")),
         new Finding(QUIET, INFO, Place.ofFile("kafka.yaml"), "the whole file", "write more")
@@ -121,8 +121,8 @@ final class Reports {
   }
 
   private static List<Proof> proofs() {
-    MinimalFailure pods =
-        new MinimalFailure(2, List.of(), List.of(List.of("k-0"), List.of(NASTY)), Cause.QUORUM);
+    MinimalFailure pods = new MinimalFailure(
+        2, List.of(), List.of(List.of("k-0"), List.of(NEEDS_ESCAPING)), Cause.QUORUM);
     MinimalFailure roll =
         new MinimalFailure(0, List.of("k-0"), List.of(), new Cause("__consumer_offsets", 1, 1));
     Map<Promise, Map<Failure, MinimalFailure>> breaks = new EnumMap<>(Promise.class);
@@ -132,7 +132,7 @@ final class Reports {
         new Proof("deploy/a b&c/kafka.yaml", "kafka/k", 2, 1, 0, false, false, "", "", "", breaks),
         new Proof(
             "f.yaml",
-            NASTY,
+            NEEDS_ESCAPING,
             0,
             0,
             0,

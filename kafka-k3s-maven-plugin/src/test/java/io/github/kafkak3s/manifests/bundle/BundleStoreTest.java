@@ -347,7 +347,7 @@ class BundleStoreTest {
   @EnumSource(
       value = Operation.class,
       names = {"CREATE_DIRECTORY", "CREATE_FILE", "MOVE"})
-  void ioErrorLeavesNoPartialOrTemporaryFiles(Operation failing) throws IOException {
+  void ioErrorLeavesNoPartialOrTemporaryFiles(Operation failingOperation) throws IOException {
     for (int nth = 1; nth <= 8; nth++) {
       useProjectDirectory(Jimfs.newFileSystem(Configuration.unix()).getPath("/project"));
       GeneratedOutput old = compiledOutput("one", "dev");
@@ -355,7 +355,7 @@ class BundleStoreTest {
       GeneratedOutput wanted = compiledOutput("two", "dev", "prod");
       int[] count = {nth};
       Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
-        if (operation == failing && --count[0] == 0) {
+        if (operation == failingOperation && --count[0] == 0) {
           throw new FileSystemException(path.toString(), null, "No space left on device");
         }
       });
@@ -368,7 +368,7 @@ class BundleStoreTest {
         continue;
       }
       assertEquals(Optional.empty(), outcome);
-      int written = failing == Operation.MOVE ? nth - 1 : 0;
+      int written = failingOperation == Operation.MOVE ? nth - 1 : 0;
       Finding finding = findings.sorted().get(0);
       assertTrue(
           finding
@@ -422,11 +422,11 @@ class BundleStoreTest {
   @EnumSource(
       value = Operation.class,
       names = {"READ", "LIST"})
-  void reportsReadErrors(Operation failing) throws IOException {
+  void reportsReadErrors(Operation failingOperation) throws IOException {
     generate(compiledOutput("one", "dev"));
     AtomicReference<Path> failed = new AtomicReference<>();
     Path faulty = FaultyFileSystem.wrapWithFault(output, (operation, path) -> {
-      if (operation == failing) {
+      if (operation == failingOperation) {
         failed.set(path);
         throw new AccessDeniedException(path.toString());
       }
@@ -435,7 +435,7 @@ class BundleStoreTest {
     assertEquals(
         Optional.empty(),
         new BundleStore(faulty, "deploy").compare(compiledOutput("one", "dev"), findings));
-    String name = failing == Operation.LIST ? "deploy" : "deploy/dev/a.yaml";
+    String name = failingOperation == Operation.LIST ? "deploy" : "deploy/dev/a.yaml";
     assertEquals(
         List.of(name + ": error KK0014 unwritable-output: this cannot be read: access denied"),
         findingTexts(findings.sorted()));
@@ -578,30 +578,32 @@ class BundleStoreTest {
     return new GeneratedOutput(bundles, "image-" + value + "\n", true);
   }
 
-  private Comparison compare(GeneratedOutput emission) {
+  private Comparison compare(GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
-    Optional<Comparison> comparison = new BundleStore(output, "deploy").compare(emission, findings);
+    Optional<Comparison> comparison =
+        new BundleStore(output, "deploy").compare(generatedOutput, findings);
     assertEquals(List.of(), findingTexts(findings.sorted()));
     return comparison.orElseThrow();
   }
 
-  private Map<String, FileState> driftByFileName(GeneratedOutput emission) {
-    return compare(emission).driftedFiles().stream()
+  private Map<String, FileState> driftByFileName(GeneratedOutput generatedOutput) {
+    return compare(generatedOutput).driftedFiles().stream()
         .collect(Collectors.toMap(Comparison.Item::name, Comparison.Item::state));
   }
 
-  private WriteResult generate(GeneratedOutput emission) {
+  private WriteResult generate(GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
     Optional<WriteResult> outcome =
-        new BundleStore(output, "deploy").write(compare(emission), findings);
+        new BundleStore(output, "deploy").write(compare(generatedOutput), findings);
     assertEquals(List.of(), findingTexts(findings.sorted()));
     return outcome.orElseThrow();
   }
 
-  private List<Finding> assertWriteRejected(GeneratedOutput emission) {
+  private List<Finding> assertWriteRejected(GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
     assertEquals(
-        Optional.empty(), new BundleStore(output, "deploy").write(compare(emission), findings));
+        Optional.empty(),
+        new BundleStore(output, "deploy").write(compare(generatedOutput), findings));
     return findings.sorted();
   }
 
@@ -613,9 +615,9 @@ class BundleStoreTest {
     return findings.stream().map(finding -> finding.rule().id()).toList();
   }
 
-  private static Map<String, String> expectedFiles(GeneratedOutput emission) {
-    Map<String, String> files = new TreeMap<>(Map.of("images.txt", emission.images()));
-    for (Bundle bundle : emission.bundles()) {
+  private static Map<String, String> expectedFiles(GeneratedOutput generatedOutput) {
+    Map<String, String> files = new TreeMap<>(Map.of("images.txt", generatedOutput.images()));
+    for (Bundle bundle : generatedOutput.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
     }
     return files;

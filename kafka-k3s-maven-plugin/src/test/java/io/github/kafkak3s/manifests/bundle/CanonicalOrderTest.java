@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.Yaml;
 
 class CanonicalOrderTest {
   private static final String EXAMPLE = "released/extra-manifests/deploy/kafka";
-  private static final Set<String> DATA_IN_THE_EXAMPLE =
+  private static final Set<String> FREE_FORM_FIELDS_IN_EXAMPLE =
       Set.of("labels", "annotations", "matchLabels", "data", "requests", "limits");
 
   @ParameterizedTest
@@ -83,7 +83,10 @@ class CanonicalOrderTest {
       Object value = object.get(key);
       boolean labels = key.equals("selector") && !((Map<?, ?>) value).containsKey("matchLabels");
       result.put(
-          key, labels || DATA_IN_THE_EXAMPLE.contains(key) ? value : shuffledValue(value, random));
+          key,
+          labels || FREE_FORM_FIELDS_IN_EXAMPLE.contains(key)
+              ? value
+              : shuffledValue(value, random));
     }
     return result;
   }

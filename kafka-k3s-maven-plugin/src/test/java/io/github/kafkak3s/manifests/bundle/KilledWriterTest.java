@@ -110,11 +110,11 @@ class KilledWriterTest {
     }
   }
 
-  private static void write(Path output, GeneratedOutput emission) {
+  private static void write(Path output, GeneratedOutput generatedOutput) {
     Findings findings = new Findings();
     BundleStore store = new BundleStore(output, "deploy");
     boolean isWritten = store
-        .compare(emission, findings)
+        .compare(generatedOutput, findings)
         .flatMap(found -> store.write(found, findings))
         .isPresent();
     assertTrue(isWritten, findings.sorted()::toString);
@@ -134,9 +134,10 @@ class KilledWriterTest {
     return new GeneratedOutput(bundles, "image:" + variant + "\n", true);
   }
 
-  private static Map<String, String> expectedFiles(GeneratedOutput emission) {
-    Map<String, String> files = new TreeMap<>(Map.of(GeneratedOutput.IMAGES, emission.images()));
-    for (Bundle bundle : emission.bundles()) {
+  private static Map<String, String> expectedFiles(GeneratedOutput generatedOutput) {
+    Map<String, String> files =
+        new TreeMap<>(Map.of(GeneratedOutput.IMAGES, generatedOutput.images()));
+    for (Bundle bundle : generatedOutput.bundles()) {
       bundle.files().forEach((name, text) -> files.put(bundle.directory() + "/" + name, text));
     }
     return files;

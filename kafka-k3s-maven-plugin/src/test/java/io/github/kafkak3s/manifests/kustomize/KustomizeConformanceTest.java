@@ -44,9 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KustomizeConformanceTest {
   /** A comma-separated list of extra directories with kustomizations to compare. */
-  private static final String MORE = System.getProperty("kafka-k3s.kustomizations", "");
+  private static final String EXTRA_DIRECTORIES =
+      System.getProperty("kafka-k3s.kustomizations", "");
 
-  private static final String MARK = "# here";
+  private static final String REJECTED_LINE_MARKER = "# here";
 
   private enum Outcome {
     /** The linter and Kustomize build the same objects. */
@@ -112,7 +113,7 @@ class KustomizeConformanceTest {
   @TestFactory
   Stream<DynamicTest> matchesKustomizeForExtraDirectories() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    for (String root : MORE.isEmpty() ? new String[0] : MORE.split(",")) {
+    for (String root : EXTRA_DIRECTORIES.isEmpty() ? new String[0] : EXTRA_DIRECTORIES.split(",")) {
       Map<Outcome, Integer> counts = new TreeMap<>();
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         files
@@ -133,8 +134,8 @@ class KustomizeConformanceTest {
   }
 
   /**
-   * Writes the files of a test case, and returns the lines marked with {@code # here} as {@code
-   * file:line}.
+   * Writes the files of a test case, and returns the lines marked with {@code # here} as
+   * {@code file:line}.
    */
   private static List<String> write(Path directory, String text) throws IOException {
     Map<String, String> files = new TreeMap<>();
@@ -144,16 +145,16 @@ class KustomizeConformanceTest {
       files.put(parts[0], parts[1]);
       List<String> lines = parts[1].lines().toList();
       IntStream.range(0, lines.size())
-          .filter(i -> lines.get(i).endsWith(MARK))
+          .filter(i -> lines.get(i).endsWith(REJECTED_LINE_MARKER))
           .forEach(i -> marked.add(FileNames.resolve("k", parts[0]) + ":" + (i + 1)));
     }
     CaseFiles.replace(directory, files);
     return marked;
   }
 
-  private static Outcome compare(Path directory, List<String> marked) throws Exception {
+  private static Outcome compare(Path directory, List<String> markedLines) throws Exception {
     Findings unreadable = new Findings();
-    String name = marked.isEmpty() ? directory.toAbsolutePath().toString() : "k";
+    String name = markedLines.isEmpty() ? directory.toAbsolutePath().toString() : "k";
     ManifestSet set = ManifestSource.find(directory, name, unreadable).stream()
         .filter(source -> source.directory().equals(name))
         .findFirst()
@@ -173,13 +174,13 @@ class KustomizeConformanceTest {
     if (isComponent
         || isIncomplete
         || !built.external().isEmpty() && reasons.isEmpty()
-        || built.unresolved().stream().anyMatch(gap -> gap.what().contains("not among"))) {
+        || built.unresolved().stream().anyMatch(gap -> gap.description().contains("not among"))) {
       return Outcome.GAP;
     }
     Kustomize.Output real = Kustomize.build(directory);
     if (!reasons.isEmpty()) {
-      assertTrue(real.exit() != 0, "Kustomize builds it, but: " + reasons);
-      for (String line : marked) {
+      assertTrue(real.exitCode() != 0, "Kustomize builds it, but: " + reasons);
+      for (String line : markedLines) {
         assertTrue(
             reasons.stream().anyMatch(each -> each.startsWith(line + ":")), reasons.toString());
       }
@@ -190,17 +191,17 @@ class KustomizeConformanceTest {
         .forEach(node -> add(new K8sObject((YamlMap) node), expected));
     Map<String, Object> followed = new TreeMap<>();
     set.objects().forEach(object -> add(object, followed));
-    if (!built.unresolved().isEmpty() && (real.exit() != 0 || !expected.equals(followed))) {
+    if (!built.unresolved().isEmpty() && (real.exitCode() != 0 || !expected.equals(followed))) {
       return Outcome.GAP;
     }
-    assertEquals(0, real.exit(), real.err());
+    assertEquals(0, real.exitCode(), real.err());
     assertEquals(expected.keySet(), followed.keySet());
     expected.forEach((id, object) -> assertEquals(object, followed.get(id), id));
     return Outcome.SAME;
   }
 
   /** Returns the linter's reasons why Kustomize would fail (KK9005, KK1005, KK1008, KK1013). */
-  private static List<String> expectedFailureReasons(ManifestSet set, Findings unreadable) {
+  private static List<String> expectedFailureReasons(ManifestSet set, Findings readErrors) {
     List<String> reasons = new ArrayList<>();
     set.kustomized().problems().stream()
         .filter(fault -> fault.effect() != Effect.IGNORED)
@@ -212,7 +213,7 @@ class KustomizeConformanceTest {
       listed.addAll(files.included());
       listed.addAll(files.auxiliary());
     }
-    unreadable.sorted().stream()
+    readErrors.sorted().stream()
         .filter(fault ->
             fault.severity() == Severity.ERROR && listed.contains(fault.place().file()))
         .forEach(fault -> reasons.add(fault.place() + ": " + fault.message()));

@@ -167,7 +167,7 @@ class HostileScriptsTest {
     assertEquals(ScriptRun.End.UNKNOWN, run.end());
     assertEquals(ShellText.unknown(), run.environment().get("A"));
     List<String> gaps = new ArrayList<>();
-    run.unresolved().forEach(gap -> gaps.add(gap.what()));
+    run.unresolved().forEach(gap -> gaps.add(gap.description()));
     assertTrue(gaps.stream().anyMatch(gap -> gap.contains(bound)), gaps::toString);
   }
 }

@@ -41,7 +41,7 @@ class PartlyKnownTest {
   }
 
   private static String withUnknownMarkers(String text) {
-    return ShellText.collapseUnknownParts(text.replace('?', ShellText.GAP));
+    return ShellText.collapseUnknownParts(text.replace('?', ShellText.UNKNOWN_MARKER));
   }
 
   private static String fillUnknownParts(String raw, String text) {
@@ -113,24 +113,24 @@ class PartlyKnownTest {
   }
 
   /** Returns whether a concrete text is a possible value of a partly unknown raw text. */
-  static boolean covers(String raw, String known) {
-    int gap = raw.indexOf(ShellText.GAP);
+  static boolean covers(String raw, String concreteText) {
+    int gap = raw.indexOf(ShellText.UNKNOWN_MARKER);
     if (gap < 0) {
-      return raw.equals(known);
+      return raw.equals(concreteText);
     }
-    int lastGap = raw.lastIndexOf(ShellText.GAP);
+    int lastGap = raw.lastIndexOf(ShellText.UNKNOWN_MARKER);
     int tail = raw.length() - 1 - lastGap;
-    if (known.length() < gap + tail
-        || !known.startsWith(raw.substring(0, gap))
-        || !known.endsWith(raw.substring(lastGap + 1))) {
+    if (concreteText.length() < gap + tail
+        || !concreteText.startsWith(raw.substring(0, gap))
+        || !concreteText.endsWith(raw.substring(lastGap + 1))) {
       return false;
     }
     int at = gap;
-    int end = known.length() - tail;
+    int end = concreteText.length() - tail;
     while (gap < lastGap) {
-      int next = raw.indexOf(ShellText.GAP, gap + 1);
+      int next = raw.indexOf(ShellText.UNKNOWN_MARKER, gap + 1);
       String piece = raw.substring(gap + 1, next);
-      int found = known.indexOf(piece, at);
+      int found = concreteText.indexOf(piece, at);
       if (found < 0 || found + piece.length() > end) {
         return false;
       }

@@ -101,7 +101,8 @@ class RealShellsTest {
       ScriptRun run = run(script, claimed, directory);
       boolean exactly = !shell.outside
           && run.unresolved().stream()
-              .noneMatch(gap -> ALLOWED_UNRESOLVED.stream().anyMatch(gap.what()::startsWith));
+              .noneMatch(
+                  gap -> ALLOWED_UNRESOLVED.stream().anyMatch(gap.description()::startsWith));
       String difference = describeFirstMismatch(variablesAndFilesOf(run), real, exactly);
       assertTrue(
           difference.isEmpty(),
@@ -117,18 +118,20 @@ class RealShellsTest {
    * string.
    */
   private static String describeFirstMismatch(
-      Map<String, ShellText> ours, Map<String, String> real, boolean exactly) {
-    Set<String> names = new TreeSet<>(real.keySet());
-    names.addAll(ours.keySet());
+      Map<String, ShellText> simulatedValues,
+      Map<String, String> realValues,
+      boolean requireExactMatch) {
+    Set<String> names = new TreeSet<>(realValues.keySet());
+    names.addAll(simulatedValues.keySet());
     for (String name : names) {
-      ShellText claim = ours.get(name);
-      String truth = real.get(name);
+      ShellText claim = simulatedValues.get(name);
+      String truth = realValues.get(name);
       // If the real shell has no such value, the simulation must not claim to know one. Otherwise
       // the simulated value must match the real value.
       boolean holds = claim != null
           && (truth == null
-              ? !exactly && !claim.isKnown()
-              : exactly ? claim.equals(ShellText.of(truth)) : covers(claim.raw(), truth));
+              ? !requireExactMatch && !claim.isKnown()
+              : requireExactMatch ? claim.equals(ShellText.of(truth)) : covers(claim.raw(), truth));
       if (!holds) {
         return name + " is <" + truth + "> and not <" + claim + ">";
       }
@@ -140,9 +143,9 @@ class RealShellsTest {
    * Returns whether an actual text matches the simulated text, in which an unknown line represents
    * any number of lines.
    */
-  private static boolean covers(String raw, String known) {
+  private static boolean covers(String raw, String concreteText) {
     String lines = raw.startsWith("\0\n") ? "\0" + raw.substring(2) : raw;
-    return PartlyKnownTest.covers(lines.replace("\n\0\n", "\n\0"), known);
+    return PartlyKnownTest.covers(lines.replace("\n\0\n", "\n\0"), concreteText);
   }
 
   private static boolean isPresent(String program) {

@@ -45,10 +45,10 @@ final class ScriptGenerator {
     this(seed, bash, false);
   }
 
-  private ScriptGenerator(long seed, boolean bash, boolean takesFromOutside) {
+  private ScriptGenerator(long seed, boolean bash, boolean readsEnvironment) {
     random = new Random(seed);
     this.bash = bash;
-    this.usesEnvironmentInputs = takesFromOutside;
+    this.usesEnvironmentInputs = readsEnvironment;
   }
 
   /** Returns a generator whose scripts read the variables A and B from the environment. */
@@ -61,8 +61,8 @@ final class ScriptGenerator {
     return pick(TEXTS);
   }
 
-  private <T> T pick(List<T> of) {
-    return of.get(random.nextInt(of.size()));
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private int randomIntBelow(int bound) {

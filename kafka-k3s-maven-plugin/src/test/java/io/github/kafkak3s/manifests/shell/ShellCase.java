@@ -50,7 +50,7 @@ final class ShellCase {
         case "#unknown" -> environment.put(value, ShellText.unknown());
         case "#image" -> maybe.add(value);
         case "#arg" -> arguments.add(ShellText.of(value));
-        case "#file" -> file(value, lines, i + 1);
+        case "#file" -> addFile(value, lines, i + 1);
         case "#command" -> command = value;
         default -> {
           // Any other line that starts with # is an ordinary comment and is ignored.
@@ -59,7 +59,7 @@ final class ShellCase {
     }
   }
 
-  private void file(String path, List<String> lines, int from) {
+  private void addFile(String path, List<String> lines, int from) {
     StringBuilder content = new StringBuilder();
     for (int i = from; i < lines.size() && lines.get(i).startsWith("#|"); i++) {
       content.append(lines.get(i).substring(2)).append('\n');
@@ -98,10 +98,10 @@ final class ShellCase {
   static String formatResult(ScriptRun run) {
     StringBuilder out = new StringBuilder();
     out.append(run.end()).append('\n');
-    environment(run.environment(), out);
-    run.files().forEach((path, content) -> file(path, content, out));
+    appendEnvironment(run.environment(), out);
+    run.files().forEach((path, content) -> appendFile(path, content, out));
     for (Command command : run.commands()) {
-      out.append("calls ").append(command(command)).append('\n');
+      out.append("calls ").append(formatCommand(command)).append('\n');
     }
     for (Start start : run.starts()) {
       out.append("starts ").append(start.command().text());
@@ -117,15 +117,20 @@ final class ShellCase {
         .ifPresent(failure -> out.append("fails ")
             .append(failure.place())
             .append(' ')
-            .append(failure.what())
+            .append(failure.description())
             .append('\n'));
     for (Issue gap : run.unresolved()) {
-      out.append("gap ").append(gap.place()).append(' ').append(gap.what()).append('\n');
+      out.append("gap ")
+          .append(gap.place())
+          .append(' ')
+          .append(gap.description())
+          .append('\n');
     }
     return out.toString();
   }
 
-  private static void environment(SortedMap<String, ShellText> environment, StringBuilder out) {
+  private static void appendEnvironment(
+      SortedMap<String, ShellText> environment, StringBuilder out) {
     environment.forEach((name, value) -> {
       if (!name.equals("HOSTNAME")) {
         out.append("export ").append(name).append('=').append(value).append('\n');
@@ -133,7 +138,7 @@ final class ShellCase {
     });
   }
 
-  private static void file(String path, LocatedText content, StringBuilder out) {
+  private static void appendFile(String path, LocatedText content, StringBuilder out) {
     out.append("file ").append(path).append('\n');
     List<ShellText> lines = content.text().lines();
     for (int i = 0; i < lines.size(); i++) {
@@ -151,15 +156,15 @@ final class ShellCase {
     }
   }
 
-  private static String command(Command command) {
+  private static String formatCommand(Command command) {
     StringBuilder out = new StringBuilder().append(command.place().line()).append(' ');
     for (Word word : command.words()) {
       out.append(word.isPattern() ? "{" + word.text() + "}" : word.text()).append(' ');
     }
     return out.append('[')
-        .append(command.certain() ? "certain" : "perhaps")
+        .append(command.alwaysRuns() ? "certain" : "perhaps")
         .append(' ')
-        .append(command.manner())
+        .append(command.launchMode())
         .append(' ')
         .append(command.failure())
         .append(']')

@@ -22,8 +22,8 @@ class GitCheckoutTest {
     "ssh://git@git.example:2222/a.git, ssh://git@git.example:2222/a.git",
     "ssh://git:secret@git.example/a.git, ssh://git@git.example/a.git"
   })
-  void stripsCredentialsFromUrl(String written, String expected) {
-    assertEquals(Optional.of(expected), GitCheckout.withoutCredentials(written));
+  void stripsCredentialsFromUrl(String remoteAddress, String expected) {
+    assertEquals(Optional.of(expected), GitCheckout.withoutCredentials(remoteAddress));
   }
 
   @Test

@@ -58,14 +58,14 @@ class LostDiskConsequences {
     return KAFKA_YAML.formatted(release);
   }
 
-  private static void replace(EmittedCluster cluster, String release, String more, Path options)
-      throws Exception {
+  private static void replace(
+      EmittedCluster cluster, String release, String extraYaml, Path options) throws Exception {
     cluster.boot();
     cluster.provision();
     LabClient client = cluster.connectAs(options);
     client.createTopic("old");
     assertEquals(RECORDS, client.produce("old", RECORDS));
-    final LiveTraffic traffic = cluster.write("live", options);
+    final LiveTraffic traffic = cluster.startTraffic("live", options);
     Runbook page = cluster.runbook("docs/replace-a-disk.md", POD);
     LabKubectl kubectl = cluster.kubectl();
     long begin = System.nanoTime();
@@ -77,7 +77,7 @@ class LostDiskConsequences {
     System.out.printf(
         "%s %s: %d s, longest pause %d ms%n",
         release,
-        more.isEmpty() ? "plain" : "TLS",
+        extraYaml.isEmpty() ? "plain" : "TLS",
         (System.nanoTime() - begin) / 1_000_000_000,
         traffic.takeLongestGapMillis());
 

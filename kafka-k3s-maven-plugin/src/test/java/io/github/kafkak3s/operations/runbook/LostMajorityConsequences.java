@@ -97,7 +97,7 @@ class LostMajorityConsequences {
       InitContainer init = cluster.startInitContainer("kafka-1");
       init.awaitLastLine("waits until the others have a leader");
       Files.createFile(cluster.node("kafka-1").disk().resolve("may-format"));
-      assertEquals(0, init.await().exit());
+      assertEquals(0, init.await().exitCode());
       BareNode first = cluster.node("kafka-1").start().awaitLog("sent a voter key");
       Thread.sleep(30_000);
       assertFalse(first.acceptsConnections(9092));

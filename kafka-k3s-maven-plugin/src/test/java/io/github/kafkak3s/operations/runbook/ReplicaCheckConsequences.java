@@ -44,7 +44,7 @@ public class ReplicaCheckConsequences {
       assertListsOneSingleReplicaPartition(kubectl.run(check));
 
       BareNode.ProcessResult failed = kubectl.tryRun(check.replace("--describe", "--unknown"));
-      assertNotEquals(0, failed.exit());
+      assertNotEquals(0, failed.exitCode());
       assertFalse(failed.output().contains(SAFE), failed::output);
     }
   }

@@ -168,7 +168,7 @@ public class RunbookConsequences {
       Thread.sleep(2_000);
       ended = kubectl.tryRun(command);
     }
-    assertEquals(0, ended.exit(), ended::toString);
+    assertEquals(0, ended.exitCode(), ended::toString);
     return ended.output();
   }
 

@@ -43,7 +43,7 @@ class KnownErrorTest {
   void recognizesUnreachableOauthProvider(String message) {
     assertEquals(
         "The OAuth provider does not respond, and Kafka fetches its keys at startup",
-        KnownError.match("kafka", message, word -> word).orElseThrow().what());
+        KnownError.match("kafka", message, word -> word).orElseThrow().cause());
   }
 
   /**
@@ -62,7 +62,7 @@ class KnownErrorTest {
     Set<String> names = KnownError.loadTable("causes.yaml").byName().keySet();
     for (String name : names) {
       assertTrue(code.indexOf('"' + name + '"') >= 0, name);
-      assertFalse(Causes.of(word -> word, name, 1, 2, 3, 4, 5).what().isEmpty(), name);
+      assertFalse(Causes.of(word -> word, name, 1, 2, 3, 4, 5).cause().isEmpty(), name);
     }
     Pattern.compile("Causes\\.of\\(\\s*context,\\s*\"([^\"]+)\"")
         .matcher(code)

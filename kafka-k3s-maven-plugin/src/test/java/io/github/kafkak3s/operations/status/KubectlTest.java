@@ -89,7 +89,7 @@ class KubectlTest {
         + " device', kafka: {restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}},"
         + " lastState: {terminated: {exitCode: 1}}}}";
     Status status = Status.of(committed, kubectl(crash, committed), line -> {});
-    assertEquals("The disk is full", status.problems().get(0).what());
+    assertEquals("The disk is full", status.problems().get(0).cause());
     for (String call : Files.readAllLines(directory.resolve("calls"))) {
       String verb = call.replace("--namespace=kafka ", "").split(" ")[0];
       assertTrue(List.of("config", "get", "logs", "exec").contains(verb), call);

@@ -78,7 +78,7 @@ class MovesTest {
   }
 
   @Test
-  void clusterAtRestHasNoBrokerTable() throws Exception {
+  void omitsBrokerTableWhenNoPartitionsMove() throws Exception {
     List<String> lines = output("broker-removed", "state: healthy");
     assertFalse(lines.toString().contains("disk used"), lines::toString);
   }

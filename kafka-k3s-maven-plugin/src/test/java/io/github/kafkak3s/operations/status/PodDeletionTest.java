@@ -84,11 +84,11 @@ class PodDeletionTest {
   private void check(String name, CommittedManifests committed, ClusterQueries queries)
       throws Exception {
     List<Problem> problems = Status.of(committed, queries, line -> {}).problems();
-    List<PodState> pods = committed.selectKafkaResources(
-        StatusContext.read(queries.namespaceObjects()).pods());
+    List<PodState> pods =
+        committed.selectKafkaPods(StatusContext.read(queries.namespaceObjects()).pods());
     Controllers controllers = Controllers.of(committed, pods);
     List<String> starting = problems.stream()
-        .filter(each -> each.isInfo() && each.what().matches(".*(is starting|are terminating).*"))
+        .filter(each -> each.isInfo() && each.cause().matches(".*(is starting|are terminating).*"))
         .flatMap(each -> each.pods().stream())
         .toList();
     for (Problem problem : problems) {
@@ -105,7 +105,7 @@ class PodDeletionTest {
           // Two cases are exempt: a single-node cluster, which has no alternative to losing its
           // quorum, and an expired certificate, which has already broken the quorum.
           && controllers.all().size() > 1
-          && !problem.what().contains("expired");
+          && !problem.cause().contains("expired");
       if (costsMajority || deleted.stream().anyMatch(starting::contains)) {
         harmful.add(name + ": " + problem.help());
       }

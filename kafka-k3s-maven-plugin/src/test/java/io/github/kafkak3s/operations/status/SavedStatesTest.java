@@ -65,13 +65,13 @@ class SavedStatesTest {
           starved-2min           | WARNING | too little CPU time | kubectl top pods
           two-disks-lost         | ERROR   | 2 of 3 controllers have lost their disks | docs/replace-a-disk.md
           """)
-  void reportsRootCauseFirst(String name, String severity, String what, String help)
+  void reportsRootCauseFirst(String name, String severity, String cause, String help)
       throws Exception {
     Problem first = Status.of(committed(name, directory), answers(name), line -> {})
         .problems()
         .get(0);
     assertEquals(severity, first.severity().name(), first::toString);
-    assertTrue(first.what().contains(what), first::toString);
+    assertTrue(first.cause().contains(cause), first::toString);
     assertTrue(first.help().contains(help), first::toString);
   }
 

@@ -268,12 +268,12 @@ final class StateCase implements ClusterQueries {
     }
   }
 
-  private void addEvent(String of, YamlNode event) {
+  private void addEvent(String objectKey, YamlNode event) {
     Map<String, Object> tree = map("{kind: Event, lastTimestamp: '" + YOUNG + "'}");
     if (!event.textAt("time").isEmpty()) {
       tree.put("lastTimestamp", event.textAt("time"));
     }
-    tree.put("involvedObject", new TreeMap<>(Map.of("uid", of)));
+    tree.put("involvedObject", new TreeMap<>(Map.of("uid", objectKey)));
     tree.put("reason", event.textAt("reason"));
     tree.put("message", event.textAt("message"));
     events.add(tree);

@@ -71,10 +71,10 @@ class StatesTest {
       List<Problem> together = new StateCase(committed, state, info).problems();
       new StateCase(committed, state)
           .problems().stream()
-              .filter(each -> !each.isInfo() && !each.what().startsWith("Outage: "))
+              .filter(each -> !each.isInfo() && !each.cause().startsWith("Outage: "))
               .filter(each -> together.stream()
                   .noneMatch(found -> found.isAsSevereAs(each.severity())
-                      && (found.what().equals(each.what())
+                      && (found.cause().equals(each.cause())
                           || found.rule().equals("KK5014") && each.rule().equals("KK5014")
                           || hasOthers(found.pods(), each.pods(), pod.get()))))
               .map(each -> state.textAt("state") + ": " + each + " (" + together + ")")
@@ -84,9 +84,10 @@ class StatesTest {
     assertEquals("", String.join("\n", hidden));
   }
 
-  private static boolean hasOthers(List<String> found, List<String> pods, String except) {
+  private static boolean hasOthers(
+      List<String> podsWithProblems, List<String> pods, String except) {
     List<String> others = pods.stream().filter(pod -> !pod.equals(except)).toList();
-    return !others.isEmpty() && found.containsAll(others);
+    return !others.isEmpty() && podsWithProblems.containsAll(others);
   }
 
   /** Ensures that {@code failOn=error} catches every outage. */
@@ -112,8 +113,8 @@ class StatesTest {
           // Exclude the problems that persist after recovery: lost records, and a broker that
           // cannot be drained with the committed manifests.
           .filter(
-              each -> !each.rule().equals("KK3503") && !each.what().contains("cannot be emptied"))
-          .map(each -> state.textAt("state") + ": " + each.what())
+              each -> !each.rule().equals("KK3503") && !each.cause().contains("cannot be emptied"))
+          .map(each -> state.textAt("state") + ": " + each.cause())
           .forEach(outlived::add);
     }
     assertEquals(List.of(), outlived);

@@ -14,7 +14,7 @@ import org.apache.kafka.common.config.ConfigException;
  */
 final class Constraint {
   private static final Pattern PLAIN = Pattern.compile("[\\w.-]+");
-  private static final long DENSE = 10_000;
+  private static final long PROBE_LIMIT = 10_000;
 
   private Constraint() {}
 
@@ -43,7 +43,7 @@ final class Constraint {
       default ->
         validator.getClass().getName().endsWith("ShareGroupAutoOffsetResetStrategy$Validator")
             ? "offset-reset"
-            : probed(key);
+            : probeAcceptedRanges(key);
     };
   }
 
@@ -81,7 +81,7 @@ final class Constraint {
   }
 
   /** Derives the integer ranges that a custom validator accepts by testing values one by one. */
-  private static String probed(ConfigKey key) {
+  private static String probeAcceptedRanges(ConfigKey key) {
     if (key.type != ConfigDef.Type.INT && key.type != ConfigDef.Type.LONG) {
       throw new IllegalStateException(
           "unknown validator " + key.validator.getClass().getName() + " of " + key.name);
@@ -90,12 +90,12 @@ final class Constraint {
     long lowest = isInt ? Integer.MIN_VALUE : Long.MIN_VALUE;
     long highest = isInt ? Integer.MAX_VALUE : Long.MAX_VALUE;
     boolean below = accepts(key, lowest);
-    if (below != accepts(key, -DENSE) || accepts(key, highest) != accepts(key, DENSE)) {
-      throw new IllegalStateException(key.name + " has a bound outside ±" + DENSE);
+    if (below != accepts(key, -PROBE_LIMIT) || accepts(key, highest) != accepts(key, DENSE)) {
+      throw new IllegalStateException(key.name + " has a bound outside ±" + PROBE_LIMIT);
     }
     StringBuilder intervals = new StringBuilder();
     String start = below ? "" : null;
-    for (long n = -DENSE; n <= DENSE; n++) {
+    for (long n = -PROBE_LIMIT; n <= DENSE; n++) {
       boolean now = accepts(key, n);
       if (now && start == null) {
         start = Long.toString(n);

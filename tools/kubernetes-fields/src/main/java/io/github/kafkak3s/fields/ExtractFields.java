@@ -76,10 +76,10 @@ public final class ExtractFields {
 
   /** Writes the field list to the file given as the first argument. */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-    Files.writeString(Path.of(arguments[0]), text());
+    Files.writeString(Path.of(arguments[0]), generateFieldList());
   }
 
-  static String text() throws ReflectiveOperationException {
+  static String generateFieldList() throws ReflectiveOperationException {
     return new ExtractFields().write();
   }
 
@@ -88,7 +88,7 @@ public final class ExtractFields {
     for (Map.Entry<String, List<String>> version : KINDS.entrySet()) {
       for (String kind : version.getValue()) {
         String number = version.getKey().endsWith("v2") ? "V2" : "V1";
-        Class<?> type = model(number + kind);
+        Class<?> type = loadModelClass(number + kind);
         out.append("kind ").append(version.getKey()).append(' ').append(kind).append(' ');
         out.append(name(type)).append('\n');
       }
@@ -110,7 +110,7 @@ public final class ExtractFields {
     return out.toString();
   }
 
-  private static Class<?> model(String name) throws ClassNotFoundException {
+  private static Class<?> loadModelClass(String name) throws ClassNotFoundException {
     try {
       return Class.forName(MODELS + name);
     } catch (ClassNotFoundException e) {
@@ -123,18 +123,18 @@ public final class ExtractFields {
     for (Field field : type.getDeclaredFields()) {
       SerializedName name = field.getAnnotation(SerializedName.class);
       if (name != null) {
-        fields.put(name.value(), shape(field.getGenericType()));
+        fields.put(name.value(), formatType(field.getGenericType()));
       }
     }
     return fields;
   }
 
-  private String shape(Type type) {
+  private String formatType(Type type) {
     if (type instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();
       return generic.getRawType().equals(Map.class)
-          ? "{" + shape(arguments[1]) + "}"
-          : "[" + shape(arguments[0]) + "]";
+          ? "{" + formatType(arguments[1]) + "}"
+          : "[" + formatType(arguments[0]) + "]";
     }
     String scalar = SCALARS.get(type);
     return scalar == null ? name((Class<?>) type) : scalar;

@@ -54,21 +54,22 @@ final class ClientRequests {
   /**
    * Handles a request and returns the result rows.
    *
-   * @param end the request's deadline, in ms since the start of the rehearsal
+   * @param deadline the request's deadline, in ms since the start of the rehearsal
    */
-  List<List<Object>> handleRequest(String verb, List<String> arguments, long end) throws Exception {
+  List<List<Object>> handleRequest(String verb, List<String> arguments, long deadline)
+      throws Exception {
     return switch (verb) {
-      case "cluster" -> describeBrokers(end);
-      case "quorum" -> describeQuorum(end);
-      case "create" -> List.of(createTopic(arguments, end));
-      case "control" -> List.of(createProbeTopic(arguments.get(0), end));
-      case "group" -> List.of(commitAndReadGroupOffset(arguments.get(0), end));
-      case "transaction" -> List.of(commitTestTransaction(arguments.get(0), end));
+      case "cluster" -> describeBrokers(deadline);
+      case "quorum" -> describeQuorum(deadline);
+      case "create" -> List.of(createTopic(arguments, deadline));
+      case "control" -> List.of(createProbeTopic(arguments.get(0), deadline));
+      case "group" -> List.of(commitAndReadGroupOffset(arguments.get(0), deadline));
+      case "transaction" -> List.of(commitTestTransaction(arguments.get(0), deadline));
       case "refusal" ->
-        List.of(describeTopicAsOtherClient(arguments.get(0), arguments.get(1), end));
+        List.of(describeTopicAsOtherClient(arguments.get(0), arguments.get(1), deadline));
       case "traffic" -> startTraffic(arguments);
-      case "stop" -> List.of(List.of(traffic().stop(end)));
-      case "verify" -> traffic().readAllPartitions(end);
+      case "stop" -> List.of(List.of(traffic().stop(deadline)));
+      case "verify" -> traffic().readAllPartitions(deadline);
       default -> throw new IllegalArgumentException(verb);
     };
   }
@@ -90,15 +91,15 @@ final class ClientRequests {
     return traffic;
   }
 
-  private int remainingMillis(long end) {
-    return (int) Math.max(1, Math.min(REQUEST_TIMEOUT_MS, end - client.now()));
+  private int remainingMillis(long deadline) {
+    return (int) Math.max(1, Math.min(REQUEST_TIMEOUT_MS, deadline - client.now()));
   }
 
   /** Returns a row for each unfenced broker: ID, host, port and connection error, if any. */
-  private List<List<Object>> describeBrokers(long end) throws Exception {
+  private List<List<Object>> describeBrokers(long deadline) throws Exception {
     List<List<Object>> rows = new ArrayList<>();
     for (Node node : admin()
-        .describeCluster(new DescribeClusterOptions().timeoutMs(remainingMillis(end)))
+        .describeCluster(new DescribeClusterOptions().timeoutMs(remainingMillis(deadline)))
         .nodes()
         .get()) {
       rows.add(List.of(node.id(), node.host(), node.port(), connectionError(node)));
@@ -123,9 +124,10 @@ final class ClientRequests {
    * Describes the quorum. The first row holds the leader ID. Each further row holds a voter's ID
    * and log end offset, which is -1 if the voter has never fetched.
    */
-  private List<List<Object>> describeQuorum(long end) throws Exception {
+  private List<List<Object>> describeQuorum(long deadline) throws Exception {
     QuorumInfo quorum = admin()
-        .describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(remainingMillis(end)))
+        .describeMetadataQuorum(
+            new DescribeMetadataQuorumOptions().timeoutMs(remainingMillis(deadline)))
         .quorumInfo()
         .get();
     List<List<Object>> rows = new ArrayList<>();
@@ -139,7 +141,7 @@ final class ClientRequests {
    * for the cluster default) and {@code key=value} configs. Returns the partition count, the
    * replication factor, and the effective {@code min.insync.replicas} with its config source.
    */
-  private List<Object> createTopic(List<String> arguments, long end) throws Exception {
+  private List<Object> createTopic(List<String> arguments, long deadline) throws Exception {
     String name = arguments.get(0);
     int partitions = Integer.parseInt(arguments.get(1));
     short factor = Short.parseShort(arguments.get(2));
@@ -148,25 +150,25 @@ final class ClientRequests {
     NewTopic topic = new NewTopic(
             name, Optional.of(partitions), factor < 0 ? Optional.empty() : Optional.of(factor))
         .configs(options);
-    createTopic(topic, end);
-    TopicDescription made = retryUntil(end, () -> describeTopicWithLeaders(name, end));
+    createTopic(topic, deadline);
+    TopicDescription made = retryUntil(deadline, () -> describeTopicWithLeaders(name, deadline));
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
     Map<ConfigResource, Config> configs = retryUntil(
-        end,
+        deadline,
         () -> admin()
             .describeConfigs(List.of(resource))
             .all()
-            .get(remainingMillis(end), TimeUnit.MILLISECONDS));
+            .get(remainingMillis(deadline), TimeUnit.MILLISECONDS));
     ConfigEntry minIsr = configs.get(resource).get("min.insync.replicas");
     int replicas = made.partitions().get(0).replicas().size();
     return List.of(made.partitions().size(), replicas, minIsr.value(), minIsr.source());
   }
 
-  private TopicDescription describeTopicWithLeaders(String name, long end) throws Exception {
+  private TopicDescription describeTopicWithLeaders(String name, long deadline) throws Exception {
     TopicDescription topic = admin()
         .describeTopics(List.of(name))
         .allTopicNames()
-        .get(remainingMillis(end), TimeUnit.MILLISECONDS)
+        .get(remainingMillis(deadline), TimeUnit.MILLISECONDS)
         .get(name);
     if (topic.partitions().stream().anyMatch(each -> each.leader() == null)) {
       throw new TemporaryFailure("a partition has no leader");
@@ -175,8 +177,8 @@ final class ClientRequests {
   }
 
   /**
-   * Signals a temporary error that should be retried, although Kafka does not report it as a {@link
-   * RetriableException}.
+   * Signals a temporary error that should be retried, although Kafka does not report it as a
+   * {@link RetriableException}.
    */
   private static final class TemporaryFailure extends RetriableException {
     private static final long serialVersionUID = 1;
@@ -186,11 +188,12 @@ final class ClientRequests {
     }
   }
 
-  private void createTopic(NewTopic topic, long end) throws Exception {
-    retryUntil(end, () -> {
+  private void createTopic(NewTopic topic, long deadline) throws Exception {
+    retryUntil(deadline, () -> {
       try {
         admin()
-            .createTopics(List.of(topic), new CreateTopicsOptions().timeoutMs(remainingMillis(end)))
+            .createTopics(
+                List.of(topic), new CreateTopicsOptions().timeoutMs(remainingMillis(deadline)))
             .all()
             .get();
       } catch (ExecutionException e) {
@@ -208,12 +211,12 @@ final class ClientRequests {
    * Tests that the controllers work by creating an otherwise unused single-replica topic. Returns
    * the start and end time of the request.
    */
-  private List<Object> createProbeTopic(String name, long end) throws Exception {
+  private List<Object> createProbeTopic(String name, long deadline) throws Exception {
     long asked = client.now();
     NewTopic topic = new NewTopic(name, Optional.of(1), Optional.of((short) 1));
-    retryUntil(end, () -> {
+    retryUntil(deadline, () -> {
       try {
-        createTopic(topic, end);
+        createTopic(topic, deadline);
         return topic;
       } catch (ExecutionException e) {
         // Retry, because a newly active controller treats each broker as fenced until that broker
@@ -231,13 +234,13 @@ final class ClientRequests {
    * Describes a topic using the client config in the given file. Returns the class name and message
    * of the resulting exception, or two empty strings on success.
    */
-  private List<Object> describeTopicAsOtherClient(String file, String topic, long end)
+  private List<Object> describeTopicAsOtherClient(String file, String topic, long deadline)
       throws Exception {
     Properties options = RehearsalClient.read(Path.of(file));
     try (Admin other = Admin.create(options)) {
       other
           .describeTopics(
-              List.of(topic), new DescribeTopicsOptions().timeoutMs(remainingMillis(end)))
+              List.of(topic), new DescribeTopicsOptions().timeoutMs(remainingMillis(deadline)))
           .allTopicNames()
           .get();
       return List.of("", "");
@@ -247,9 +250,9 @@ final class ClientRequests {
   }
 
   /** Commits a consumer group offset, then reads it back and returns it. */
-  private List<Object> commitAndReadGroupOffset(String topic, long end) throws Exception {
+  private List<Object> commitAndReadGroupOffset(String topic, long deadline) throws Exception {
     TopicPartition partition = new TopicPartition(topic, 0);
-    Duration timeout = Duration.ofMillis(Math.max(1, end - client.now()));
+    Duration timeout = Duration.ofMillis(Math.max(1, deadline - client.now()));
     try (KafkaConsumer<Long, Long> consumer = new KafkaConsumer<>(
         client.options("group.id=" + topic, "enable.auto.commit=false"),
         new LongDeserializer(),
@@ -262,8 +265,8 @@ final class ClientRequests {
   }
 
   /** Commits a transaction that contains one record. */
-  private List<Object> commitTestTransaction(String topic, long end) {
-    long timeout = Math.max(1, end - client.now());
+  private List<Object> commitTestTransaction(String topic, long deadline) {
+    long timeout = Math.max(1, deadline - client.now());
     try (KafkaProducer<Long, Long> producer = new KafkaProducer<>(
         client.options(
             "transactional.id=" + topic,
@@ -300,7 +303,7 @@ final class ClientRequests {
     return List.of();
   }
 
-  private <T> T retryUntil(long end, Callable<T> attempt) throws Exception {
+  private <T> T retryUntil(long deadline, Callable<T> attempt) throws Exception {
     while (true) {
       try {
         return attempt.call();
@@ -308,7 +311,7 @@ final class ClientRequests {
         boolean isPassing =
             !(e instanceof ExecutionException) || e.getCause() instanceof RetriableException;
         // Retry, because a new topic may not have propagated to every broker yet.
-        if (!isPassing || client.now() > end) {
+        if (!isPassing || client.now() > deadline) {
           throw e;
         }
       }

@@ -33,7 +33,7 @@ import org.apache.kafka.common.serialization.LongSerializer;
  */
 final class ClientTraffic {
   private static final long PAUSE_NANOS = 10_000_000;
-  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(200);
   private static final long ROUND_MS = 1_000;
 
   private final RehearsalClient client;
@@ -143,7 +143,7 @@ final class ClientTraffic {
   /** Polls for records, ignoring the retriable errors that killed brokers cause. */
   private static Iterable<ConsumerRecord<Long, Long>> poll(KafkaConsumer<Long, Long> consumer) {
     try {
-      return consumer.poll(POLL);
+      return consumer.poll(POLL_TIMEOUT);
     } catch (RetriableException e) {
       return List.of();
     }
@@ -153,9 +153,9 @@ final class ClientTraffic {
    * Stops the producer and waits for in-flight records until the deadline. Returns the number of
    * records that are still pending.
    */
-  long stop(long end) throws InterruptedException {
+  long stop(long deadline) throws InterruptedException {
     isSending = false;
-    while (waiting.get() > 0 && client.now() < end) {
+    while (waiting.get() > 0 && client.now() < deadline) {
       Thread.sleep(50);
     }
     return waiting.get();
@@ -167,28 +167,28 @@ final class ClientTraffic {
    * partition gets a share of the remaining time, so that an unreadable partition cannot use up the
    * whole timeout.
    */
-  List<List<Object>> readAllPartitions(long end) {
+  List<List<Object>> readAllPartitions(long deadline) {
     List<List<Object>> rows = new ArrayList<>();
     for (TopicPartition partition : partitions) {
       TreeSet<Long> found = new TreeSet<>();
-      long share = Math.max(0, end - client.now()) / (partitions.size() - rows.size());
+      long share = Math.max(0, deadline - client.now()) / (partitions.size() - rows.size());
       String problem = readToEnd(partition, found, client.now() + share);
       rows.add(List.of(partition, formatRanges(found), problem));
     }
     return rows;
   }
 
-  private String readToEnd(TopicPartition partition, Set<Long> found, long end) {
-    Duration timeout = Duration.ofMillis(Math.max(1, end - client.now()));
+  private String readToEnd(TopicPartition partition, Set<Long> found, long deadline) {
+    Duration timeout = Duration.ofMillis(Math.max(1, deadline - client.now()));
     try (KafkaConsumer<Long, Long> consumer = createConsumer()) {
       long last = consumer.endOffsets(Set.of(partition), timeout).getOrDefault(partition, 0L);
       consumer.assign(Set.of(partition));
       consumer.seekToBeginning(Set.of(partition));
       while (consumer.position(partition, timeout) < last) {
-        if (client.now() > end) {
+        if (client.now() > deadline) {
           return "it could not be read to its end in time";
         }
-        consumer.poll(POLL).forEach(record -> found.add(record.value()));
+        consumer.poll(POLL_TIMEOUT).forEach(record -> found.add(record.value()));
       }
       return "";
     } catch (KafkaException e) {
@@ -208,10 +208,10 @@ final class ClientTraffic {
     return String.join(",", ranges);
   }
 
-  private KafkaConsumer<Long, Long> createConsumer(String... more) {
+  private KafkaConsumer<Long, Long> createConsumer(String... overrides) {
     List<String> options =
         new ArrayList<>(List.of("auto.offset.reset=earliest", "enable.auto.commit=false"));
-    options.addAll(List.of(more));
+    options.addAll(List.of(overrides));
     return new KafkaConsumer<>(
         client.options(options.toArray(String[]::new)),
         new LongDeserializer(),

@@ -1,12 +1,12 @@
 package io.github.kafkak3s.brokers.local.child;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Collection;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
@@ -50,11 +50,11 @@ final class ClusterWatch {
     void poll() throws Exception;
   }
 
-  private static void startPollingThread(String name, Poll look) {
+  private static void startPollingThread(String name, Poll query) {
     RehearsalClient.startDaemonThread(name, () -> {
       while (true) {
         try {
-          look.poll();
+          query.poll();
         } catch (Exception e) {
           // Keep the last known state: requests are expected to fail while brokers are down.
         }

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * child therefore never outlives its parent. Input from the parent is forwarded to the main class.
  */
 public final class ParentWatch {
-  private static final int BUFFER = 4_096;
+  private static final int BUFFER_SIZE = 4_096;
 
   private ParentWatch() {}
 
@@ -22,7 +22,7 @@ public final class ParentWatch {
   public static void main(String[] args) throws Exception {
     InputStream parent = System.in;
     PipedOutputStream words = new PipedOutputStream();
-    System.setIn(new PipedInputStream(words, BUFFER));
+    System.setIn(new PipedInputStream(words, BUFFER_SIZE));
     Thread watch = new Thread(() -> haltWhenParentExits(parent, words), "parent-watch");
     watch.setDaemon(true);
     watch.start();
@@ -35,12 +35,12 @@ public final class ParentWatch {
     }
   }
 
-  private static void haltWhenParentExits(InputStream parent, OutputStream words) {
+  private static void haltWhenParentExits(InputStream parent, OutputStream forwardedInput) {
     try {
-      byte[] buffer = new byte[BUFFER];
+      byte[] buffer = new byte[BUFFER_SIZE];
       for (int count = parent.read(buffer); count >= 0; count = parent.read(buffer)) {
-        words.write(buffer, 0, count);
-        words.flush();
+        forwardedInput.write(buffer, 0, count);
+        forwardedInput.flush();
       }
     } catch (IOException e) {
       // Treat a broken pipe as end of input.

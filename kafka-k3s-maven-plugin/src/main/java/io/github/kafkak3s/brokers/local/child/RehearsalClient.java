@@ -29,10 +29,10 @@ public final class RehearsalClient {
   private final PrintStream out;
   private final long begin;
 
-  private RehearsalClient(Properties options, PrintStream out, long zero) {
+  private RehearsalClient(Properties options, PrintStream out, long startTime) {
     this.options = options;
     this.out = out;
-    this.begin = System.nanoTime() - (System.currentTimeMillis() - zero) * 1_000_000;
+    this.begin = System.nanoTime() - (System.currentTimeMillis() - startTime) * 1_000_000;
   }
 
   /**
@@ -102,8 +102,8 @@ public final class RehearsalClient {
     return (System.nanoTime() - begin) / 1_000_000;
   }
 
-  void emit(String word, Object... fields) {
-    StringBuilder line = new StringBuilder(word);
+  void emit(String eventName, Object... fields) {
+    StringBuilder line = new StringBuilder(eventName);
     for (Object field : fields) {
       line.append('\t').append(String.valueOf(field).replaceAll("\\s+", " "));
     }
@@ -115,10 +115,10 @@ public final class RehearsalClient {
   }
 
   /** Returns the client config with the given {@code key=value} overrides applied. */
-  Properties options(String... more) {
+  Properties options(String... overrides) {
     Properties all = new Properties();
     all.putAll(options);
-    all.putAll(parseKeyValuePairs(List.of(more)));
+    all.putAll(parseKeyValuePairs(List.of(overrides)));
     return all;
   }
 

@@ -1,6 +1,6 @@
 package io.github.kafkak3s.brokers.local.secure;
 
-import static io.github.kafkak3s.manifests.nodes.Authorizer.USER;
+import static io.github.kafkak3s.manifests.nodes.Authorizer.USER_PREFIX;
 
 import io.github.kafkak3s.manifests.nodes.Authorizer;
 import io.github.kafkak3s.manifests.nodes.Options;
@@ -17,9 +17,9 @@ import javax.security.auth.x500.X500Principal;
  */
 record Authorization(Authorizer authorizer) {
   /** The brokers' principal name if the bundle does not specify one. */
-  static final String BROKER = "kafka-k3s-broker";
+  static final String DEFAULT_BROKER_PRINCIPAL = "kafka-k3s-broker";
 
-  private static final String ANONYMOUS = Authorizer.ANONYMOUS.substring(USER.length());
+  private static final String ANONYMOUS = Authorizer.ANONYMOUS.substring(USER_PREFIX.length());
 
   Authorization(Options options) {
     this(new Authorizer(options));
@@ -27,7 +27,8 @@ record Authorization(Authorizer authorizer) {
 
   /** Returns whether users without an ACL are denied. */
   boolean isRestricted() {
-    return authorizer.isSet() && !authorizer.options().flag(Authorizer.EVERYONE).orElse(false);
+    return authorizer.isSet()
+        && !authorizer.options().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).orElse(false);
   }
 
   private List<String> configuredSuperUsers() {
@@ -37,8 +38,8 @@ record Authorization(Authorizer authorizer) {
   /** Returns the configured super users in order, without the {@code User:} prefix. */
   List<String> superUsers() {
     return configuredSuperUsers().stream()
-        .filter(user -> user.startsWith(USER))
-        .map(user -> user.substring(USER.length()))
+        .filter(user -> user.startsWith(USER_PREFIX))
+        .map(user -> user.substring(USER_PREFIX.length()))
         .toList();
   }
 
@@ -47,7 +48,7 @@ record Authorization(Authorizer authorizer) {
    * certificate must map to one of them.
    */
   List<String> authorizedPeerNames() {
-    return authorizer.superUsers().isPresent() ? superUsers() : List.of(BROKER);
+    return authorizer.superUsers().isPresent() ? superUsers() : List.of(DEFAULT_BROKER_PRINCIPAL);
   }
 
   /**
@@ -61,7 +62,7 @@ record Authorization(Authorizer authorizer) {
         .or(() -> superUsers().stream()
             .filter(name -> name.indexOf('=') < 0 && !name.equals(ANONYMOUS))
             .findFirst())
-        .orElse(BROKER);
+        .orElse(DEFAULT_BROKER_PRINCIPAL);
   }
 
   /**
@@ -69,29 +70,30 @@ record Authorization(Authorizer authorizer) {
    *
    * @param listeners the Kafka node's listeners
    * @param certificate the subject of the Kafka node's certificate, if it has one
-   * @param forClients the listeners that the test client may connect to, on any broker
+   * @param clientListeners the listeners that the test client may connect to, on any broker
    */
   void addTestClientAsSuperUser(
       List<ListenerSecurity> listeners,
       Optional<X500Principal> certificate,
-      List<ListenerSecurity> forClients,
-      ReplacedOptions replaced) {
+      List<ListenerSecurity> clientListeners,
+      ReplacedOptions overrides) {
     if (!isRestricted()) {
       return;
     }
     Set<String> users = new LinkedHashSet<>(configuredSuperUsers());
     if (authorizer.superUsers().isEmpty()) {
       listeners.forEach(listener ->
-          peerUserName(listener, certificate).ifPresent(name -> users.add(USER + name)));
+          peerUserName(listener, certificate).ifPresent(name -> users.add(USER_PREFIX + name)));
     }
-    for (ListenerSecurity listener : forClients) {
-      if (listener.isAuthenticated() || mayAllowAnonymous(listeners, forClients)) {
-        principal(listener, TestCredentials.CLIENT).ifPresent(name -> users.add(USER + name));
+    for (ListenerSecurity listener : clientListeners) {
+      if (listener.isAuthenticated() || mayAllowAnonymous(listeners, clientListeners)) {
+        principal(listener, TestCredentials.CLIENT)
+            .ifPresent(name -> users.add(USER_PREFIX + name));
       }
     }
     String text = String.join(";", users);
     if (!users.equals(new LinkedHashSet<>(configuredSuperUsers()))) {
-      replaced.put(Authorizer.SUPER_USERS, text, text, "the client of this run is a super user");
+      overrides.put(Authorizer.SUPER_USERS, text, text, "the client of this run is a super user");
     }
   }
 
@@ -101,8 +103,8 @@ record Authorization(Authorizer authorizer) {
    * nodes were anonymous too, the change could hide a misconfiguration that locks them out.
    */
   private static boolean mayAllowAnonymous(
-      List<ListenerSecurity> listeners, List<ListenerSecurity> forClients) {
-    boolean canSay = forClients.stream()
+      List<ListenerSecurity> listeners, List<ListenerSecurity> clientListeners) {
+    boolean canSay = clientListeners.stream()
         .anyMatch(listener ->
             listener.use() == ListenerSecurity.Use.CLIENTS && listener.isAuthenticated());
     boolean areNodesKnown = listeners.stream()
@@ -113,7 +115,7 @@ record Authorization(Authorizer authorizer) {
 
   private Optional<String> peerUserName(
       ListenerSecurity listener, Optional<X500Principal> certificate) {
-    Optional<String> mechanism = listener.peersMechanism();
+    Optional<String> mechanism = listener.peerMechanism();
     if (mechanism.isPresent()) {
       return Optional.of(peerUserName(listener, mechanism.get()));
     }

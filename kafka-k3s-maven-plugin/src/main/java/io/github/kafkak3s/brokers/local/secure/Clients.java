@@ -41,7 +41,7 @@ record Clients(Authority authority, UnaryOperator<String> passwords, SecretFiles
     List<RefusedClient> refused = new ArrayList<>();
     String client = TestCredentials.CLIENT;
     if (listener.isSasl()
-        && !listener.supportedMechanisms().get(0).equals(ListenerSecurity.TOKENS)) {
+        && !listener.supportedMechanisms().get(0).equals(ListenerSecurity.OAUTH_MECHANISM)) {
       Path file = write(listener, "wrong", client, bootstrap, authority, Passwords.random());
       refused.add(new RefusedClient(
           "a wrong password", listener.name(), file, "SaslAuthenticationException"));

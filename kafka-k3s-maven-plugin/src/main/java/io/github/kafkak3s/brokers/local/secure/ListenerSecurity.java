@@ -38,12 +38,13 @@ record ListenerSecurity(
   }
 
   /** The SASL mechanisms for which test credentials can be created. */
-  private static final List<String> KNOWN = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
+  private static final List<String> SUPPORTED_MECHANISMS =
+      List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
 
   /**
    * The SASL mechanism for OAuth tokens. Local tokens are unsigned, and no provider is contacted.
    */
-  static final String TOKENS = "OAUTHBEARER";
+  static final String OAUTH_MECHANISM = "OAUTHBEARER";
 
   /**
    * Returns a Kafka node's own listeners in order, followed by the controller listeners it uses as
@@ -141,17 +142,17 @@ record ListenerSecurity(
   }
 
   private boolean isSupported(String mechanism) {
-    if (mechanism.equals(TOKENS)) {
+    if (mechanism.equals(OAUTH_MECHANISM)) {
       return use == Use.CLIENTS;
     }
     String own = prefix() + mechanism.toLowerCase(Locale.ROOT) + ".sasl.";
-    return KNOWN.contains(mechanism)
+    return SUPPORTED_MECHANISMS.contains(mechanism)
         && options.withImageDefaults(own + "server.callback.handler.class").isEmpty()
         && options.withImageDefaults(own + "login.callback.handler.class").isEmpty();
   }
 
   /** Returns the SASL mechanism that Kafka nodes use on this listener, if any. */
-  Optional<String> peersMechanism() {
+  Optional<String> peerMechanism() {
     String option = peerMechanismProperty();
     return isSasl() && use != Use.CLIENTS
         ? Optional.of(
@@ -178,7 +179,7 @@ record ListenerSecurity(
    * Returns whether the listener is omitted locally, because it is a client listener and none of
    * its SASL mechanisms has test credentials.
    */
-  boolean isLeftOut() {
+  boolean isOmitted() {
     return use == Use.CLIENTS && isSasl() && supportedMechanisms().isEmpty();
   }
 

@@ -15,19 +15,19 @@ import java.util.function.UnaryOperator;
  * @param users the users that the PLAIN module accepts, from entries like {@code user_alice="…"}
  */
 record LoginModules(Optional<String> username, List<String> users) {
-  private static final String USER = "user_";
+  private static final String USER_PREFIX = "user_";
 
   /** Parses the user names from a JAAS config, whose passwords may be placeholders. */
   static LoginModules parse(String text) {
-    Optional<Module> module = JaasText.option(text).stream()
+    Optional<Module> module = JaasText.parsePropertyValue(text).stream()
         .flatMap(jaas -> jaas.sections().get(0).modules().stream())
         .findFirst();
     return new LoginModules(
         module.flatMap(Module::username),
         module.stream()
             .flatMap(each -> each.options().keySet().stream())
-            .filter(option -> option.startsWith(USER))
-            .map(option -> option.substring(USER.length()))
+            .filter(option -> option.startsWith(USER_PREFIX))
+            .map(option -> option.substring(USER_PREFIX.length()))
             .toList());
   }
 
@@ -38,15 +38,15 @@ record LoginModules(Optional<String> username, List<String> users) {
    */
   String toJaasConfig(String mechanism, UnaryOperator<String> password) {
     Map<String, String> options = new LinkedHashMap<>();
-    if (mechanism.equals(ListenerSecurity.TOKENS)) {
+    if (mechanism.equals(ListenerSecurity.OAUTH_MECHANISM)) {
       username.ifPresent(name -> options.put("unsecuredLoginStringClaim_sub", name));
     } else {
       username.ifPresent(name -> {
         options.put("username", name);
         options.put("password", password.apply(name));
       });
-      users.forEach(user -> options.put(USER + user, password.apply(user)));
+      users.forEach(user -> options.put(USER_PREFIX + user, password.apply(user)));
     }
-    return Module.of(mechanism, options).option();
+    return Module.of(mechanism, options).toPropertyValue();
   }
 }

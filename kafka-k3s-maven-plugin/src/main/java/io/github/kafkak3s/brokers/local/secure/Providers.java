@@ -18,38 +18,39 @@ import java.util.Optional;
  * is missing. Unused properties that reference any other file are therefore cleared.
  */
 record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
-  private static final String LIST = "config.providers";
+  private static final String PROVIDERS_PROPERTY = "config.providers";
   private static final String PACKAGE = "org.apache.kafka.common.config.provider.";
-  private static final String WHY = "its files are not on this machine";
+  private static final String REASON = "its files are not on this machine";
 
   /**
    * Rewrites the providers and any references to missing files. Must run after all other overrides.
    */
-  void replace(List<ListenerSecurity> leftOut) throws LocalException {
-    List<String> all = node.effective().list(LIST).orElse(List.of());
+  void replace(List<ListenerSecurity> omittedListeners) throws LocalException {
+    List<String> all = node.effective().list(PROVIDERS_PROPERTY).orElse(List.of());
     for (NodeOption fact : node.effective().all()) {
-      if (!replaced.has(fact.name()) && !fact.name().startsWith(LIST + ".")) {
-        clearOrRejectMissingReference(fact, all, leftOut);
+      if (!replaced.has(fact.name()) && !fact.name().startsWith(PROVIDERS_PROPERTY + ".")) {
+        clearOrRejectMissingReference(fact, all, omittedListeners);
       }
     }
     List<String> kept = new ArrayList<>(all);
     kept.removeIf(provider -> !classOf(provider).startsWith(PACKAGE));
     for (String provider : kept) {
-      String paths = LIST + "." + provider + ".param.allowed.paths";
+      String paths = PROVIDERS_PROPERTY + "." + provider + ".param.allowed.paths";
       if (node.effective().withImageDefaults(paths).isPresent()) {
-        replaced.put(paths, files.path().getParent().toString(), "the directory of the pod", WHY);
+        replaced.put(
+            paths, files.path().getParent().toString(), "the directory of the pod", REASON);
       }
     }
     if (replaced.values().values().stream().anyMatch(SecretFiles::isReference)) {
       kept.add(SecretFiles.PROVIDER);
-      String option = LIST + "." + SecretFiles.PROVIDER + ".class";
+      String option = PROVIDERS_PROPERTY + "." + SecretFiles.PROVIDER + ".class";
       String type = PACKAGE + "DirectoryConfigProvider";
       replaced.put(option, type, type, "the properties file holds no secret itself");
     }
     if (!kept.equals(all)) {
       String list = String.join(",", kept);
       replaced.put(
-          LIST,
+          PROVIDERS_PROPERTY,
           list,
           list,
           "test credentials need an extra provider, and only Kafka's providers are available");
@@ -57,25 +58,29 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
   }
 
   private String classOf(String provider) {
-    return node.effective().value(LIST + "." + provider + ".class").orElse("").trim();
+    return node.effective()
+        .value(PROVIDERS_PROPERTY + "." + provider + ".class")
+        .orElse("")
+        .trim();
   }
 
   private void clearOrRejectMissingReference(
-      NodeOption fact, List<String> providers, List<ListenerSecurity> leftOut)
+      NodeOption option, List<String> providers, List<ListenerSecurity> omittedListeners)
       throws LocalException {
-    Optional<Reference> missing = Placeholders.findReferences(fact.raw()).stream()
+    Optional<Reference> missing = Placeholders.findReferences(option.raw()).stream()
         .filter(reference ->
             providers.contains(reference.provider()) && !isResolvableLocally(reference))
         .findFirst();
     boolean isOfSecret =
-        fact.value().isEmpty() && fact.variable().filter(Variable::isSecret).isPresent();
+        option.value().isEmpty() && option.variable().filter(Variable::isSecret).isPresent();
     if (!isOfSecret && missing.isEmpty()) {
       return;
     }
-    if (isUnused(fact, leftOut)) {
-      replaced.put(fact.name(), "", "empty", "nothing here uses it, and its Secret is not here");
+    if (isUnused(option, omittedListeners)) {
+      replaced.put(option.name(), "", "empty", "nothing here uses it, and its Secret is not here");
     } else if (missing.isPresent()) {
-      throw new LocalException(fact.valuePlace() + ": " + fact.name() + " of pod " + node.podName()
+      throw new LocalException(option.valuePlace() + ": " + option.name() + " of pod "
+          + node.podName()
           + " is " + missing.get().text() + ", which refers to a file that is not in the bundle."
           + " Write the value itself, or use a bundle that has the file.");
     }
@@ -98,12 +103,13 @@ record Providers(KafkaNode node, ReplacedOptions replaced, SecretFiles files) {
         .anyMatch(file -> file.path().equals(path) && file.text().text().isKnown());
   }
 
-  private boolean isUnused(NodeOption fact, List<ListenerSecurity> leftOut) {
-    boolean isOfListener = fact.name().startsWith("listener.name.");
-    return fact.name().startsWith("sasl.")
-        || leftOut.stream().anyMatch(listener -> fact.name().startsWith(listener.prefix()))
-        || isOfListener && fact.name().contains(".sasl.")
+  private boolean isUnused(NodeOption option, List<ListenerSecurity> omittedListeners) {
+    boolean isOfListener = option.name().startsWith("listener.name.");
+    return option.name().startsWith("sasl.")
+        || omittedListeners.stream()
+            .anyMatch(listener -> option.name().startsWith(listener.prefix()))
+        || isOfListener && option.name().contains(".sasl.")
         || !isOfListener
-            && node.effective().catalogue().findBrokerProperty(fact.name()).isEmpty();
+            && node.effective().catalogue().findBrokerProperty(option.name()).isEmpty();
   }
 }

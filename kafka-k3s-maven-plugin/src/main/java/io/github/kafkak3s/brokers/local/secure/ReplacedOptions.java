@@ -28,11 +28,11 @@ final class ReplacedOptions {
   /**
    * Overrides a config property.
    *
-   * @param to the description of the new value to show in the report
+   * @param displayValue the description of the new value to show in the report
    */
-  void put(String option, String value, String to, String why) {
+  void put(String option, String value, String displayValue, String reason) {
     values.put(option, value);
-    replacements.add(node.podName(), option, describeOriginalValue(option), to, why);
+    replacements.add(node.podName(), option, describeOriginalValue(option), displayValue, reason);
   }
 
   boolean has(String option) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Collects the SCRAM users that the format step must create (KIP-900), by mechanism. */
 final class ScramUsers {
-  private static final Pattern ADDED =
+  private static final Pattern ADD_SCRAM_ARGUMENT =
       Pattern.compile("(SCRAM-SHA-(?:256|512))=\\[.*?\\bname=([^,\\]\\[]+)");
 
   private final ManifestModel bundle;
@@ -37,7 +37,7 @@ final class ScramUsers {
       if (mechanism.startsWith("SCRAM-")) {
         Set<String> all = users.computeIfAbsent(mechanism, key -> new LinkedHashSet<>());
         all.addAll(usersInFormatCommand(node).getOrDefault(mechanism, Set.of()));
-        boolean isPeers = listener.peersMechanism().filter(mechanism::equals).isPresent();
+        boolean isPeers = listener.peerMechanism().filter(mechanism::equals).isPresent();
         // Add the inter-broker user, because brokers need it to authenticate to each other, both
         // locally and in the real cluster.
         if (isPeers && mayCreateUsersElsewhere(node)) {
@@ -53,7 +53,7 @@ final class ScramUsers {
   private static Map<String, Set<String>> usersInFormatCommand(KafkaNode node) {
     Map<String, Set<String>> written = new TreeMap<>();
     for (String word : node.format().arguments()) {
-      Matcher matcher = ADDED.matcher(word);
+      Matcher matcher = ADD_SCRAM_ARGUMENT.matcher(word);
       if (matcher.find() && !matcher.group(2).contains(ShellText.PLACEHOLDER)) {
         written
             .computeIfAbsent(matcher.group(1), key -> new LinkedHashSet<>())
@@ -68,11 +68,11 @@ final class ScramUsers {
    */
   private boolean mayCreateUsersElsewhere(KafkaNode node) {
     FormatCommand format = node.format();
-    return format.by() == FormatCommand.By.UNKNOWN
-        || format.by() == FormatCommand.By.IMAGE && node.image() == KafkaImage.BITNAMI
+    return format.formatter() == FormatCommand.Formatter.UNKNOWN
+        || format.formatter() == FormatCommand.Formatter.IMAGE && node.image() == KafkaImage.BITNAMI
         || format.arguments().stream()
-            .anyMatch(word ->
-                word.contains(ShellText.PLACEHOLDER) && !ADDED.matcher(word).find())
+            .anyMatch(word -> word.contains(ShellText.PLACEHOLDER)
+                && !ADD_SCRAM_ARGUMENT.matcher(word).find())
         || bundle.hasScriptWith("kafka-configs", "SCRAM-");
   }
 
@@ -86,7 +86,7 @@ final class ScramUsers {
     return words;
   }
 
-  String displayName() {
+  String describeAddedUsers() {
     return describeUsers(users);
   }
 
@@ -102,10 +102,10 @@ final class ScramUsers {
   }
 
   /** Removes {@code --add-scram} and its values from {@code kafka-storage format} arguments. */
-  static List<String> withoutScramArguments(List<String> words) {
+  static List<String> withoutScramArguments(List<String> arguments) {
     List<String> others = new ArrayList<>();
-    for (int i = 0; i < words.size(); i++) {
-      String word = words.get(i);
+    for (int i = 0; i < arguments.size(); i++) {
+      String word = arguments.get(i);
       if (word.equals("--add-scram") || word.equals("-S")) {
         i++;
       } else if (!word.startsWith("--add-scram=") && !word.startsWith("-SSCRAM")) {

@@ -30,11 +30,11 @@ record Stores(
       "(|listener\\.name\\.[^.]+\\.)ssl\\.((?:keystore|truststore)\\.(?:type|location|filename"
           + "|password|credentials|key|certificate\\.chain|certificates)"
           + "|key\\.(?:password|credentials))");
-  private static final String KEYS = "ssl.keystore.";
-  private static final String TRUST = "ssl.truststore.";
+  private static final String KEY_STORE_PREFIX = "ssl.keystore.";
+  private static final String TRUST_STORE_PREFIX = "ssl.truststore.";
   private static final String PEM = "PEM";
   private static final String PKCS12 = "PKCS12";
-  private static final String WHY =
+  private static final String REASON =
       "keys and certificates come from Secrets that are not in the bundle";
 
   /** Returns whether a Kafka node needs a key store or trust store. */
@@ -46,9 +46,10 @@ record Stores(
   /**
    * Replaces all configured stores, and adds a trust store to TLS listeners that lack one.
    *
-   * @param isByImage whether the image may create key stores that do not appear in the config
+   * @param imageCreatesKeyStores whether the image may create key stores that do not appear in the
+   *     config
    */
-  void replace(List<ListenerSecurity> listeners, boolean isByImage)
+  void replace(List<ListenerSecurity> listeners, boolean imageCreatesKeyStores)
       throws GeneralSecurityException, IOException {
     for (NodeOption fact : options.all()) {
       Matcher name = OPTION.matcher(fact.name());
@@ -58,11 +59,13 @@ record Stores(
     }
     for (ListenerSecurity listener : listeners) {
       String prefix = listener.prefix();
-      boolean hasKeys = has(prefix, KEYS + "location") || has(prefix, KEYS + "key");
-      if (listener.isTls() && !hasKeys && isByImage) {
+      boolean hasKeys =
+          has(prefix, KEY_STORE_PREFIX + "location") || has(prefix, KEY_STORE_PREFIX + "key");
+      if (listener.isTls() && !hasKeys && imageCreatesKeyStores) {
         writeKeyStore(prefix, PEM);
       }
-      boolean hasTrust = has(prefix, TRUST + "location") || has(prefix, TRUST + "certificates");
+      boolean hasTrust = has(prefix, TRUST_STORE_PREFIX + "location")
+          || has(prefix, TRUST_STORE_PREFIX + "certificates");
       if (listener.isTls() && !hasTrust) {
         writeTrustStore(prefix, PEM);
       }
@@ -92,11 +95,11 @@ record Stores(
           files.write("tls.key", keyPem(prefix));
           put(name, files.path().toString(), "a directory with a test key");
         } else {
-          writeKeyStore(prefix, type(prefix + KEYS).equals(PEM) ? PEM : PKCS12);
+          writeKeyStore(prefix, type(prefix + KEY_STORE_PREFIX).equals(PEM) ? PEM : PKCS12);
         }
       }
       case "truststore.location" ->
-        writeTrustStore(prefix, has(prefix, TRUST + "password") ? PKCS12 : PEM);
+        writeTrustStore(prefix, has(prefix, TRUST_STORE_PREFIX + "password") ? PKCS12 : PEM);
       default -> {
         // Nothing to do for the store type, because it is replaced together with the store
         // location.
@@ -109,7 +112,7 @@ record Stores(
     Path file = type.equals(PEM)
         ? files.write("keystore" + suffix(prefix), keyPem(prefix) + identity.chainPem())
         : files.write("keystore.p12", identity.toPkcs12Keystore(password));
-    setStoreLocation(prefix + KEYS, type, file, "a " + type + " file with a test key");
+    setStoreLocation(prefix + KEY_STORE_PREFIX, type, file, "a " + type + " file with a test key");
   }
 
   private void writeTrustStore(String prefix, String type)
@@ -118,18 +121,21 @@ record Stores(
         ? files.write("ca.pem", Identity.toPem(authority))
         : files.write("truststore.p12", Identity.trustStore(authority, password));
     setStoreLocation(
-        prefix + TRUST, type, file, "a " + type + " file with the certificate of a test CA");
+        prefix + TRUST_STORE_PREFIX,
+        type,
+        file,
+        "a " + type + " file with the certificate of a test CA");
   }
 
-  private void setStoreLocation(String store, String type, Path file, String to) {
+  private void setStoreLocation(String store, String type, Path file, String displayValue) {
     if (!type(store).equals(type)) {
       put(store + "type", type, type);
     }
-    put(store + "location", file.toString(), to);
+    put(store + "location", file.toString(), displayValue);
   }
 
-  private void put(String option, String value, String to) {
-    replaced.put(option, value, to, WHY);
+  private void put(String option, String value, String displayValue) {
+    replaced.put(option, value, displayValue, REASON);
   }
 
   private String keyPem(String prefix) throws GeneralSecurityException {

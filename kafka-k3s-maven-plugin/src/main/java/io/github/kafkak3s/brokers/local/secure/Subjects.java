@@ -15,9 +15,9 @@ record Subjects(ManifestModel bundle) {
    * A certificate subject and the reason for choosing it.
    *
    * @param name the distinguished name
-   * @param why the reason, for the report
+   * @param reason the reason, for the report
    */
-  record Subject(X500Principal name, String why) {}
+  record Subject(X500Principal name, String reason) {}
 
   /**
    * Returns the subject for a Kafka node's certificate. In order of preference, this is the subject
@@ -48,13 +48,14 @@ record Subjects(ManifestModel bundle) {
                   + user);
         }
       }
-      Optional<X500Principal> subject = rules.subjectWith(Authorization.BROKER);
+      Optional<X500Principal> subject = rules.subjectWith(Authorization.DEFAULT_BROKER_PRINCIPAL);
       if (subject.isPresent()) {
         return new Subject(subject.get(), "assumed: ssl.principal.mapping.rules accept it");
       }
     }
     return new Subject(
-        new X500Principal("CN=" + Authorization.BROKER), "assumed: nothing depends on it");
+        new X500Principal("CN=" + Authorization.DEFAULT_BROKER_PRINCIPAL),
+        "assumed: nothing depends on it");
   }
 
   private Optional<Subject> subjectFromCertificateResource(KafkaNode node) {

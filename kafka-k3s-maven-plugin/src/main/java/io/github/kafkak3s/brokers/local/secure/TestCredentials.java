@@ -42,17 +42,18 @@ public final class TestCredentials implements AutoCloseable {
   public static final String UNAUTHORIZED = "kafka-k3s-unauthorized";
 
   /** The value that stands for certificate authentication in the provisioner's state file. */
-  public static final String BY_CERTIFICATE = "mutual-tls";
+  public static final String MUTUAL_TLS = "mutual-tls";
 
   private static final String PASSWORDS_NOT_IN_BUNDLE =
       "passwords come from Secrets that are not in the bundle";
 
   /** Kafka's development-only validator for unsigned OAuth tokens. */
-  private static final String UNSIGNED = "org.apache.kafka.common.security.oauthbearer.internals"
-      + ".unsecured.OAuthBearerUnsecuredValidatorCallbackHandler";
+  private static final String UNSIGNED_TOKEN_VALIDATOR =
+      "org.apache.kafka.common.security.oauthbearer.internals"
+          + ".unsecured.OAuthBearerUnsecuredValidatorCallbackHandler";
 
   /** Properties that may name a custom class that is not in Kafka's jars. */
-  private static final List<String> CLASSES =
+  private static final List<String> CUSTOM_CLASS_PROPERTIES =
       List.of("authorizer.class.name", "principal.builder.class", "ssl.engine.factory.class");
 
   private final List<KafkaNode> nodes;
@@ -105,7 +106,7 @@ public final class TestCredentials implements AutoCloseable {
 
   private static void rejectUnsupportedSecurity(KafkaNode node, ListenerSecurity listener)
       throws LocalException {
-    Optional<String> peers = listener.peersMechanism();
+    Optional<String> peers = listener.peerMechanism();
     if (peers.isPresent() && !listener.supportedMechanisms().contains(peers.get())) {
       boolean isAccepted = listener.mechanisms().contains(peers.get());
       throw new LocalException(
@@ -118,7 +119,7 @@ public final class TestCredentials implements AutoCloseable {
                       + ", so Kafka exits. Set " + listener.peerMechanismProperty()
                       + " to a mechanism of sasl.enabled.mechanisms."));
     }
-    for (String option : CLASSES) {
+    for (String option : CUSTOM_CLASS_PROPERTIES) {
       Optional<NodeOption> fact = listener.option(option);
       String name = fact.flatMap(NodeOption::value).orElse("").trim();
       boolean isOfKafka =
@@ -132,21 +133,25 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /** Returns whether a listener is omitted from the local configuration. */
-  public boolean isLeftOut(String listener) {
-    return forClients(listener).filter(ListenerSecurity::isLeftOut).isPresent();
+  public boolean isOmitted(String listener) {
+    return findClientListener(listener).filter(ListenerSecurity::isOmitted).isPresent();
   }
 
   /** Returns whether a listener uses TLS or authentication. */
   public boolean isSecured(String listener) {
-    return forClients(listener).filter(each -> each.isTls() || each.isSasl()).isPresent();
+    return findClientListener(listener)
+        .filter(each -> each.isTls() || each.isSasl())
+        .isPresent();
   }
 
   /** Returns whether a listener authenticates clients. */
   public boolean isAuthenticated(String listener) {
-    return forClients(listener).filter(ListenerSecurity::isAuthenticated).isPresent();
+    return findClientListener(listener)
+        .filter(ListenerSecurity::isAuthenticated)
+        .isPresent();
   }
 
-  private Optional<ListenerSecurity> forClients(String listener) {
+  private Optional<ListenerSecurity> findClientListener(String listener) {
     return Optional.ofNullable(forClients.get(listener.toUpperCase(Locale.ROOT)));
   }
 
@@ -159,7 +164,7 @@ public final class TestCredentials implements AutoCloseable {
       if (!missing.isEmpty()) {
         sentences.add("listener " + listener.name() + ": there are no test credentials for "
             + String.join(" and ", missing)
-            + (listener.isLeftOut() ? ", so the listener is left out" : ""));
+            + (listener.isOmitted() ? ", so the listener is left out" : ""));
       }
     }
     return List.copyOf(sentences);
@@ -194,25 +199,26 @@ public final class TestCredentials implements AutoCloseable {
             .replace(listeners, node.image() == KafkaImage.BITNAMI);
       }
       for (ListenerSecurity listener : listeners) {
-        if (listener.isSasl() && !listener.isLeftOut()) {
+        if (listener.isSasl() && !listener.isOmitted()) {
           replaceJaasConfigs(node, listener, replaced, files);
         }
       }
       List<ListenerSecurity> open =
-          forClients.values().stream().filter(each -> !each.isLeftOut()).toList();
+          forClients.values().stream().filter(each -> !each.isOmitted()).toList();
       new Authorization(options).addTestClientAsSuperUser(listeners, subject, open, replaced);
       new Providers(node, replaced, files)
-          .replace(listeners.stream().filter(ListenerSecurity::isLeftOut).toList());
+          .replace(listeners.stream().filter(ListenerSecurity::isOmitted).toList());
       return replaced.values();
     });
   }
 
   /** An operation that creates and writes secrets. */
-  private interface Writing<T> {
+  private interface SecretWriter<T> {
     T run() throws IOException, GeneralSecurityException, LocalException;
   }
 
-  private static <T> T writeSecrets(SecretFiles files, Writing<T> writing) throws LocalException {
+  private static <T> T writeSecrets(SecretFiles files, SecretWriter<T> writing)
+      throws LocalException {
     try {
       return writing.run();
     } catch (IOException | GeneralSecurityException e) {
@@ -264,7 +270,7 @@ public final class TestCredentials implements AutoCloseable {
         "",
         (name.isEmpty() ? "no subject" : "subject " + name)
             + ", names and addresses of the pod, valid for a day",
-        subject.why());
+        subject.reason());
     return authority().issue(subject.name(), names, addresses);
   }
 
@@ -304,10 +310,10 @@ public final class TestCredentials implements AutoCloseable {
                 : "test passwords for " + String.join(", ", users),
             PASSWORDS_NOT_IN_BUNDLE);
       }
-      if (mechanism.equals(ListenerSecurity.TOKENS)) {
+      if (mechanism.equals(ListenerSecurity.OAUTH_MECHANISM)) {
         replaced.put(
             listener.prefix() + "oauthbearer.sasl.server.callback.handler.class",
-            UNSIGNED,
+            UNSIGNED_TOKEN_VALIDATOR,
             "tokens without a signature",
             "no provider is queried");
       }
@@ -317,7 +323,7 @@ public final class TestCredentials implements AutoCloseable {
   private static LoginModules buildLoginModules(ListenerSecurity listener, String mechanism) {
     LoginModules written = listener.parseJaasUsers(mechanism);
     Optional<String> username = listener
-        .peersMechanism()
+        .peerMechanism()
         .filter(mechanism::equals)
         .map(peers -> new Authorization(listener.options()).peerUserName(listener, peers));
     Set<String> users = new LinkedHashSet<>();
@@ -352,8 +358,9 @@ public final class TestCredentials implements AutoCloseable {
    * replaced by test users. The new {@code --add-scram} arguments are passed in a file, because
    * they contain passwords and command lines are visible to all OS users.
    */
-  public List<String> formatArguments(KafkaNode node, List<String> words) throws LocalException {
-    List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(words));
+  public List<String> formatArguments(KafkaNode node, List<String> arguments)
+      throws LocalException {
+    List<String> all = new ArrayList<>(ScramUsers.withoutScramArguments(arguments));
     List<String> added = scram.formatArguments(this::password);
     if (!added.isEmpty()) {
       // Write one argument per line, which is the file format of argparse4j, the argument parser of
@@ -364,7 +371,7 @@ public final class TestCredentials implements AutoCloseable {
           node.podName(),
           "--add-scram",
           ScramUsers.describeUsersOf(node),
-          scram.displayName(),
+          scram.describeAddedUsers(),
           PASSWORDS_NOT_IN_BUNDLE);
     }
     return List.copyOf(all);
@@ -380,19 +387,19 @@ public final class TestCredentials implements AutoCloseable {
     return writeSecrets(
         clientFiles,
         () -> clients(clientFiles)
-            .writeValidClientConfig(forClients(listener).orElseThrow(), CLIENT, bootstrap));
+            .writeValidClientConfig(findClientListener(listener).orElseThrow(), CLIENT, bootstrap));
   }
 
   /**
    * Returns whether a listener supports an authentication method.
    *
-   * @param login {@code mutual-tls} or a SASL mechanism name
+   * @param method {@code mutual-tls} or a SASL mechanism name
    */
-  public boolean supportsAuthentication(String listener, String login) {
-    return forClients(listener)
-        .filter(each -> login.equals(BY_CERTIFICATE)
+  public boolean supportsAuthentication(String listener, String method) {
+    return findClientListener(listener)
+        .filter(each -> method.equals(MUTUAL_TLS)
             ? each.acceptsClientCertificate()
-            : each.isSasl() && each.supportedMechanisms().contains(login.toUpperCase(Locale.ROOT)))
+            : each.isSasl() && each.supportedMechanisms().contains(method.toUpperCase(Locale.ROOT)))
         .isPresent();
   }
 
@@ -408,14 +415,14 @@ public final class TestCredentials implements AutoCloseable {
     return writeSecrets(userFiles, () -> {
       for (String user : users) {
         clients(userFiles)
-            .writeDeclaredUserConfigs(forClients(listener).orElseThrow(), user, bootstrap);
+            .writeDeclaredUserConfigs(findClientListener(listener).orElseThrow(), user, bootstrap);
       }
       return userFiles.path();
     });
   }
 
   /** Writes each declared user's password to a file named after the user. Returns the directory. */
-  public Path passwords(Iterable<String> users) throws LocalException {
+  public Path writePasswordFiles(Iterable<String> users) throws LocalException {
     return writeSecrets(passwordFiles, () -> {
       for (String user : users) {
         passwordFiles.write(user, password(user));
@@ -430,13 +437,13 @@ public final class TestCredentials implements AutoCloseable {
    */
   public List<RefusedClient> refusedClients(String listener, String bootstrap)
       throws LocalException {
-    if (!isSecured(listener) || isLeftOut(listener)) {
+    if (!isSecured(listener) || isOmitted(listener)) {
       return List.of();
     }
     return writeSecrets(
         clientFiles,
         () -> clients(clientFiles)
-            .writeRejectedClientConfigs(forClients(listener).orElseThrow(), bootstrap));
+            .writeRejectedClientConfigs(findClientListener(listener).orElseThrow(), bootstrap));
   }
 
   private Clients clients(SecretFiles files) throws GeneralSecurityException {
@@ -444,7 +451,7 @@ public final class TestCredentials implements AutoCloseable {
   }
 
   /** Returns the differences from the bundle, without secrets. */
-  public List<LocalChange> replacements() {
+  public List<LocalChange> localChanges() {
     return replacements.list();
   }
 

@@ -19,8 +19,8 @@ import java.util.OptionalInt;
  */
 record AllowedDisruptions(
     DisruptionBudget budget, int pods, int allowed, String displayName, Place place) {
-  private static final String MAX = "maxUnavailable";
-  private static final String MIN = "minAvailable";
+  private static final String MAX_UNAVAILABLE = "maxUnavailable";
+  private static final String MIN_AVAILABLE = "minAvailable";
 
   /**
    * Returns the allowed disruptions of every PodDisruptionBudget in the bundle. Skips budgets that
@@ -44,10 +44,10 @@ record AllowedDisruptions(
     String min = budget.minAvailable();
     if (max.isEmpty() && min.isEmpty()) {
       Place place = budget.object().keyPlaceOf("spec");
-      return Optional.of(
-          new AllowedDisruptions(budget, pods, 0, "neither " + MAX + " nor " + MIN, place));
+      return Optional.of(new AllowedDisruptions(
+          budget, pods, 0, "neither " + MAX_UNAVAILABLE + " nor " + MIN_AVAILABLE, place));
     }
-    String field = max.isEmpty() ? MIN : MAX;
+    String field = max.isEmpty() ? MIN_AVAILABLE : MAX_UNAVAILABLE;
     return Optional.of(new AllowedDisruptions(
         budget,
         pods,
@@ -64,6 +64,6 @@ record AllowedDisruptions(
   String help(int max) {
     boolean usesMin =
         budget.maxUnavailable().isEmpty() && !budget.minAvailable().isEmpty();
-    return (usesMin ? "replace " + MIN + " by " : "set ") + MAX + ": " + max;
+    return (usesMin ? "replace " + MIN_AVAILABLE + " by " : "set ") + MAX_UNAVAILABLE + ": " + max;
   }
 }

@@ -123,7 +123,7 @@ public final class BudgetBreaksQuorum implements LintRule {
   private static void report(
       FaultTolerance tolerance,
       AllowedDisruptions disruption,
-      List<AllowedDisruptions> before,
+      List<AllowedDisruptions> earlierBudgets,
       int evicted,
       Reporter reporter) {
     Reporter.FindingBuilder report = reporter
@@ -134,16 +134,18 @@ public final class BudgetBreaksQuorum implements LintRule {
                     disruption.displayName(),
                     disruption.budget().object().displayName(),
                     evicted,
-                    before.isEmpty() ? " at once" : " at once, with the other PodDisruptionBudgets",
+                    earlierBudgets.isEmpty()
+                        ? " at once"
+                        : " at once, with the other PodDisruptionBudgets",
                     tolerance.subject(),
                     tolerance.max()))
         .markLatent()
         .consequence("two nodes that are drained at the same time stop the cluster")
         .help(
-            before.isEmpty()
+            earlierBudgets.isEmpty()
                 ? disruption.help(tolerance.max())
                 : "use one PodDisruptionBudget for all these pods, with maxUnavailable: "
                     + tolerance.max());
-    before.forEach(other -> report.related(other.place(), other.displayName()));
+    earlierBudgets.forEach(other -> report.related(other.place(), other.displayName()));
   }
 }

@@ -23,9 +23,10 @@ public final class DefaultHeap implements TemplateRule {
   /** The minimum heap size in MiB. HotSpot rejects a smaller heap with "Too small maximum heap". */
   private static final int MIN_HEAP_MEBIBYTES = 2;
 
-  private static final String REJECTED =
+  private static final String REJECTED_CONSEQUENCE =
       "Java exits at startup, and the pod is in CrashLoopBackOff";
-  private static final String KILLED = "the kernel kills Kafka once the heap is in use (OOMKilled)";
+  private static final String OOM_KILLED_CONSEQUENCE =
+      "the kernel kills Kafka once the heap is in use (OOMKilled)";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -80,7 +81,7 @@ public final class DefaultHeap implements TemplateRule {
                 "%s contains %3$s, which Java %2$s of this image does not support"
                     .formatted(name, java, option.get()))
             .severity(Severity.ERROR)
-            .consequence(REJECTED)
+            .consequence(REJECTED_CONSEQUENCE)
             .help("remove " + option.get());
       } else if (!name.equals(HEAP) && node.image().isKnown() && node.image().hasJava()) {
         variable
@@ -89,18 +90,19 @@ public final class DefaultHeap implements TemplateRule {
             .ifPresent(fault -> reporter
                 .at(variable.get().valuePlace(), name + ": " + fault)
                 .severity(Severity.ERROR)
-                .consequence(REJECTED)
+                .consequence(REJECTED_CONSEQUENCE)
                 .help("write a size as an integer with k, m or g, and a percentage without %"));
       }
     }
   }
 
-  private static void checkDefaultHeap(KafkaNode node, RecommendedHeap advised, Reporter reporter) {
+  private static void checkDefaultHeap(
+      KafkaNode node, RecommendedHeap recommendation, Reporter reporter) {
     long limit = memoryLimit(node).map(Quantity::mebibytes).orElse(0L);
-    if (limit > 0 && !advised.leavesTooLittlePageCache(DEFAULT_MEBIBYTES, limit)) {
+    if (limit > 0 && !recommendation.leavesTooLittlePageCache(DEFAULT_MEBIBYTES, limit)) {
       return;
     }
-    boolean isKilled = limit > 0 && advised.isOomKilled(DEFAULT_MEBIBYTES, limit);
+    boolean isKilled = limit > 0 && recommendation.isOomKilled(DEFAULT_MEBIBYTES, limit);
     Reporter.FindingBuilder report = reporter
         .at(
             node.container().envPlace(),
@@ -109,9 +111,9 @@ public final class DefaultHeap implements TemplateRule {
                     ? ", and the default of 1 GiB does not fit into the memory limit of %sMi"
                         .formatted(limit)
                     : ""))
-        .help(advised.help(limit));
+        .help(recommendation.help(limit));
     if (isKilled) {
-      addOomKillConsequence(report, limit, advised);
+      addOomKillConsequence(report, limit, recommendation);
     } else {
       report
           .impact(Impact.IN_PRODUCTION)
@@ -124,42 +126,47 @@ public final class DefaultHeap implements TemplateRule {
    * the kernel kills it only later, as the heap fills up.
    */
   private static void addOomKillConsequence(
-      Reporter.FindingBuilder report, long limit, RecommendedHeap advised) {
-    if (advised.isKilledAtStart(limit)) {
+      Reporter.FindingBuilder report, long limit, RecommendedHeap recommendation) {
+    if (recommendation.isKilledAtStart(limit)) {
       report.severity(Severity.ERROR).consequence("the kernel kills Kafka at startup (OOMKilled)");
     } else {
-      report.markLatent().impact(Impact.DEGRADED).consequence(KILLED);
+      report.markLatent().impact(Impact.DEGRADED).consequence(OOM_KILLED_CONSEQUENCE);
     }
   }
 
   private static void checkExplicitHeap(
-      KafkaNode node, Variable heap, String options, RecommendedHeap advised, Reporter reporter) {
+      KafkaNode node,
+      Variable heap,
+      String options,
+      RecommendedHeap recommendation,
+      Reporter reporter) {
     Optional<String> fault =
         !node.image().isKnown() ? Optional.empty() : InvalidHeapOptions.of(options);
     if (fault.isPresent()) {
       reporter
           .at(heap.valuePlace(), "%s: %s".formatted(HEAP, fault.get()))
           .severity(Severity.ERROR)
-          .consequence(REJECTED)
-          .help(heapHelp(node, advised)
+          .consequence(REJECTED_CONSEQUENCE)
+          .help(heapHelp(node, recommendation)
               + "; use the units k, m or g, and no quotes inside the value");
       return;
     }
     OptionalLong size = HeapSize.explicitSize(options);
-    if (size.isEmpty() || checkMinimumHeap(node, heap, size.getAsLong(), advised, reporter)) {
-      checkSize(node, heap.valuePlace(), options, advised, reporter);
+    if (size.isEmpty()
+        || checkMinimumHeap(node, heap, size.getAsLong(), recommendation, reporter)) {
+      checkSize(node, heap.valuePlace(), options, recommendation, reporter);
     }
   }
 
   /** Returns whether the heap is large enough for Kafka to start. Reports an error if it is not. */
   private static boolean checkMinimumHeap(
-      KafkaNode node, Variable heap, long size, RecommendedHeap advised, Reporter reporter) {
+      KafkaNode node, Variable heap, long size, RecommendedHeap recommendation, Reporter reporter) {
     if (size < MIN_HEAP_MEBIBYTES) {
       reporter
           .at(heap.valuePlace(), "the maximum heap in %s is less than 2 MiB".formatted(HEAP))
           .severity(Severity.ERROR)
-          .consequence(REJECTED)
-          .help(heapHelp(node, advised) + "; a number without a unit means bytes");
+          .consequence(REJECTED_CONSEQUENCE)
+          .help(heapHelp(node, recommendation) + "; a number without a unit means bytes");
       return false;
     }
     Optional<Long> buffer = RecommendedHeap.buffer(node);
@@ -172,14 +179,18 @@ public final class DefaultHeap implements TemplateRule {
                   + " (log.cleaner.dedupe.buffer.size)")
           .severity(Severity.ERROR)
           .consequence("the broker exits at startup: OutOfMemoryError")
-          .help(heapHelp(node, advised));
+          .help(heapHelp(node, recommendation));
       return false;
     }
     return true;
   }
 
   private static void checkSize(
-      KafkaNode node, Place place, String options, RecommendedHeap advised, Reporter reporter) {
+      KafkaNode node,
+      Place place,
+      String options,
+      RecommendedHeap recommendation,
+      Reporter reporter) {
     Optional<Quantity> limit = memoryLimit(node);
     OptionalLong largest = limit.isEmpty()
         ? OptionalLong.empty()
@@ -192,23 +203,24 @@ public final class DefaultHeap implements TemplateRule {
     String shown = limit.get().toCanonicalForm();
     String leaves = "the heap of %sm leaves %s MiB of the memory limit of %s"
         .formatted(heap, memory - heap, shown);
-    if (heap >= memory || advised.isOomKilled(heap, memory)) {
+    if (heap >= memory || recommendation.isOomKilled(heap, memory)) {
       String message = heap >= memory
           ? "the heap of %sm does not fit into the memory limit of %s".formatted(heap, shown)
-          : leaves + ", but the JVM needs %s MiB outside the heap".formatted(advised.overhead());
+          : leaves
+              + ", but the JVM needs %s MiB outside the heap".formatted(recommendation.overhead());
       addOomKillConsequence(
-          reporter.at(place, message).help(advised.help(memory)), memory, advised);
-    } else if (advised.leavesTooLittlePageCache(heap, memory)) {
+          reporter.at(place, message).help(recommendation.help(memory)), memory, recommendation);
+    } else if (recommendation.leavesTooLittlePageCache(heap, memory)) {
       reporter
           .at(place, leaves)
           .impact(Impact.IN_PRODUCTION)
           .consequence("reads and writes are slow: Kafka depends on the page cache")
-          .help(advised.help(memory));
+          .help(recommendation.help(memory));
     }
   }
 
-  private static String heapHelp(KafkaNode node, RecommendedHeap advised) {
-    return advised.help(memoryLimit(node).map(Quantity::mebibytes).orElse(0L));
+  private static String heapHelp(KafkaNode node, RecommendedHeap recommendation) {
+    return recommendation.help(memoryLimit(node).map(Quantity::mebibytes).orElse(0L));
   }
 
   private static Optional<Quantity> memoryLimit(KafkaNode node) {

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class EvictionOfPinnedPod implements TemplateRule {
   private static final String TAINT = "node.kubernetes.io/unreachable";
-  private static final String SECONDS = "tolerationSeconds";
+  private static final String TOLERATION_SECONDS = "tolerationSeconds";
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -28,7 +28,8 @@ public final class EvictionOfPinnedPod implements TemplateRule {
             reporter.bundle().storageClass(directory.storageClass()).isNodeLocal())
         .findFirst();
     Optional<YamlMap> toleration = findUnreachableToleration(workload);
-    boolean isEvicted = toleration.map(each -> each.at(SECONDS) != null).orElse(true);
+    boolean isEvicted =
+        toleration.map(each -> each.at(TOLERATION_SECONDS) != null).orElse(true);
     if (local.isPresent() && isEvicted && !workload.object().is("DaemonSet")) {
       report(reporter, workload, local.get(), toleration);
     }
@@ -36,7 +37,8 @@ public final class EvictionOfPinnedPod implements TemplateRule {
 
   private static void report(
       Reporter reporter, Workload workload, LogDirectory directory, Optional<YamlMap> toleration) {
-    Place place = toleration.map(each -> each.at(SECONDS).place()).orElse(workload.podSpecPlace());
+    Place place =
+        toleration.map(each -> each.at(TOLERATION_SECONDS).place()).orElse(workload.podSpecPlace());
     reporter
         .at(
             place,
@@ -44,7 +46,7 @@ public final class EvictionOfPinnedPod implements TemplateRule {
                         + "of the")
                     .formatted(
                         workload.displayName(),
-                        toleration.map(each -> each.textAt(SECONDS)).orElse("300"))
+                        toleration.map(each -> each.textAt(TOLERATION_SECONDS)).orElse("300"))
                 + " class " + directory.storageClass().orElse("") + " exist only on that node")
         .related(directory.volumePlace(), "the volume")
         .consequence(

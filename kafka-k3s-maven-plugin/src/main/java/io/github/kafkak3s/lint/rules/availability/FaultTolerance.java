@@ -47,10 +47,10 @@ record FaultTolerance(List<KafkaNode> nodes, int max, String subject) {
   }
 
   private static void addTopics(
-      List<KafkaNode> brokers, ReplicaCounts counts, List<FaultTolerance> known) {
+      List<KafkaNode> brokers, ReplicaCounts counts, List<FaultTolerance> tolerances) {
     long max = Math.min(brokers.size(), counts.replicas() - counts.minInSync());
     if (counts.replicas() > 1 && counts.replicas() <= brokers.size() && max > 0) {
-      known.add(new FaultTolerance(
+      tolerances.add(new FaultTolerance(
           brokers,
           (int) max,
           "acks=all to %s (%s replicas, min.insync.replicas %s)"

@@ -28,7 +28,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
       Pattern.compile("\\b(?:until|while\\s+!)\\s+(?:nc|ncat|netcat)\\s");
 
   /** Matches shell constructs that may end the loop or the script, or run it in the background. */
-  private static final Pattern MAY_END = Pattern.compile(
+  private static final Pattern EARLY_EXIT = Pattern.compile(
       "\\b(?:exit|break|return|timeout|kill|trap|test)\\b|\\[|\\(\\(|\\|\\||&&|(?<![>&])&(?![>&])");
 
   /**
@@ -57,7 +57,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
     for (ContainerRun run : node.runs()) {
       for (int i = 0; run.isInit() && i < run.runs().size(); i++) {
         String script = run.scripts().get(i).text().renderWithPlaceholder("");
-        if (LOOP.matcher(script).find() && !MAY_END.matcher(script).find()) {
+        if (LOOP.matcher(script).find() && !EARLY_EXIT.matcher(script).find()) {
           for (Command command : run.runs().get(i).commands()) {
             Optional<String> address = awaitedAddress(command)
                 .filter(each ->
@@ -81,7 +81,7 @@ record InitDeadlock(String container, String awaitedAddress, Place place) {
     List<ShellText> arguments = command.arguments();
     int last = arguments.size() - 1;
     if (last < 1
-        || !command.certain()
+        || !command.alwaysRuns()
         || command.failure() != Command.Failure.TESTED
         || !PROGRAM.matcher(command.name()).matches()) {
       return Optional.empty();

@@ -16,7 +16,7 @@ public final class LivenessKillsStart implements TemplateRule {
    * The minimum time in seconds that a liveness probe should allow. It is enough for a broker to
    * restart after a crash on a small Kubernetes node. A large disk may require more time.
    */
-  private static final long MIN_SECONDS = 300;
+  private static final long MIN_LIVENESS_SECONDS = 300;
 
   /**
    * The minimum time in seconds that any startup probe should allow. It is enough to start the JVM
@@ -28,10 +28,10 @@ public final class LivenessKillsStart implements TemplateRule {
   private static final double BYTES_PER_SECOND = 100e6;
 
   /** The minimum startup time that the help text recommends: 60 probes, 10 s apart. */
-  private static final long ADVISED_SECONDS = 590;
+  private static final long RECOMMENDED_SECONDS = 590;
 
   /** Matches a command that only checks whether a process exists. */
-  private static final String FINDS_PROCESS =
+  private static final String PROCESS_CHECK =
       "(?:\\S*sh -\\w*c )?(?:\\S*/)?(?:pgrep|pidof|ps) [^;&`$\\n]*+(?:&1)?\\s*";
 
   @Override
@@ -66,7 +66,7 @@ public final class LivenessKillsStart implements TemplateRule {
               + "recovered: killed before that, it restarts forever")
           .help(help)
           .causedBy("KK5001");
-    } else if (timeout.isPresent() && hasLog(node)) {
+    } else if (timeout.isPresent() && logSurvivesRestart(node)) {
       checkRecoveryTime(node, first.get(), budget, help, reporter);
     }
   }
@@ -78,8 +78,8 @@ public final class LivenessKillsStart implements TemplateRule {
   private static void checkRecoveryTime(
       KafkaNode node, Probe probe, long budget, String help, Reporter reporter) {
     boolean isLiveness = probe.field().equals("livenessProbe");
-    long needed =
-        Math.max(isLiveness ? MIN_SECONDS : MIN_STARTUP_SECONDS, estimateRecoverySeconds(node));
+    long needed = Math.max(
+        isLiveness ? MIN_LIVENESS_SECONDS : MIN_STARTUP_SECONDS, estimateRecoverySeconds(node));
     if (budget >= needed) {
       return;
     }
@@ -104,7 +104,7 @@ public final class LivenessKillsStart implements TemplateRule {
    * Returns whether Kafka's log directories survive a container restart. This includes an emptyDir,
    * because the kubelet restarts only the container and keeps the pod's volumes.
    */
-  private static boolean hasLog(KafkaNode node) {
+  private static boolean logSurvivesRestart(KafkaNode node) {
     return node.hasPersistentLog()
         || node.logDirectories().stream()
             .anyMatch(each -> each.kind() == LogDirectory.Kind.EMPTY_DIR);
@@ -114,7 +114,7 @@ public final class LivenessKillsStart implements TemplateRule {
   private static String help(Probe probe, long seconds) {
     boolean isStartup = probe.field().equals("startupProbe");
     long period = isStartup ? Math.max(1, probe.numericField("periodSeconds")) : 10;
-    long threshold = (Math.max(ADVISED_SECONDS, seconds) + period - 1) / period + 1;
+    long threshold = (Math.max(RECOMMENDED_SECONDS, seconds) + period - 1) / period + 1;
     return isStartup
         ? "set failureThreshold: %s in the startupProbe".formatted(threshold)
         : "use a startupProbe on the same port with periodSeconds 10 and failureThreshold "
@@ -146,7 +146,7 @@ public final class LivenessKillsStart implements TemplateRule {
    */
   private static boolean passesEarly(KafkaNode node, Probe probe) {
     return probedListeners(node, probe).isEmpty()
-        ? RequestedAddress.effectiveCommand(node, probe).matches(FINDS_PROCESS)
+        ? RequestedAddress.effectiveCommand(node, probe).matches(PROCESS_CHECK)
         : !needsQuorum(node, probe);
   }
 

@@ -38,8 +38,8 @@ public final class NoExec implements TemplateRule {
     boolean isReplaced = execsLastCommand(node.container(), script);
     for (ScriptRun.Start start : run.starts()) {
       Command command = start.command();
-      boolean isPiped = command.manner() == Command.Manner.PIPED;
-      if (command.manner() != Command.Manner.EXEC
+      boolean isPiped = command.launchMode() == Command.LaunchMode.PIPED;
+      if (command.launchMode() != Command.LaunchMode.EXEC
           && !BackgroundStart.hasDaemonFlag(command)
           && !script.text().renderWithPlaceholder("").contains("trap ")
           && !(isReplaced && !isPiped && command.isLast() && isLast(script, command))) {

@@ -34,7 +34,7 @@ public final class NoResources implements TemplateRule {
         && !hasMemorySetting(workload.podSpec(), "requests");
     if (!unlimited.isEmpty()
         && !hasMemorySetting(workload.podSpec(), "limits")
-        && !hasDefaults(workload, reporter.bundle())) {
+        && !hasDefaultMemoryLimit(workload, reporter.bundle())) {
       reporter
           .at(
               workload.podPlaceOf("containers"),
@@ -61,7 +61,7 @@ public final class NoResources implements TemplateRule {
    * Returns whether a LimitRange gives containers a default memory limit, through its
    * {@code default} or {@code max} field.
    */
-  private static boolean hasDefaults(Workload workload, ManifestModel bundle) {
+  private static boolean hasDefaultMemoryLimit(Workload workload, ManifestModel bundle) {
     return bundle.set().ofKind("LimitRange").stream()
         .filter(range ->
             K8sObject.maybeSameNamespace(range.namespace(), workload.object().namespace()))

@@ -74,7 +74,7 @@ public final class NoSpread implements ClusterRule {
   }
 
   private static void check(Group group, List<KafkaNode> nodes, Reporter reporter) {
-    if (isPinnedTogether(group, nodes, reporter)) {
+    if (reportIfPinnedTogether(group, nodes, reporter)) {
       return;
     }
     Optional<VolumeHosts> bound = VolumeHosts.of(nodes, reporter.bundle());
@@ -112,7 +112,8 @@ public final class NoSpread implements ClusterRule {
    * Reports pod templates whose node constraints force a majority of the pods onto one node,
    * regardless of scheduling preferences. Returns whether a finding was reported.
    */
-  private static boolean isPinnedTogether(Group group, List<KafkaNode> nodes, Reporter reporter) {
+  private static boolean reportIfPinnedTogether(
+      Group group, List<KafkaNode> nodes, Reporter reporter) {
     Map<Set<String>, List<KafkaNode>> byHosts = new LinkedHashMap<>();
     for (KafkaNode node : nodes) {
       Optional<Set<String>> hosts = allowedHosts(node.workload());
@@ -162,15 +163,16 @@ public final class NoSpread implements ClusterRule {
    * scheduling preferences.
    */
   private static void check(
-      Group group, List<KafkaNode> nodes, VolumeHosts bound, Reporter reporter) {
-    if (bound.pods() * 2 > nodes.size()) {
+      Group group, List<KafkaNode> nodes, VolumeHosts volumeHosts, Reporter reporter) {
+    if (volumeHosts.pods() * 2 > nodes.size()) {
       reporter
           .at(
               nodes.get(0).workload().podSpecPlace(),
               "%s of %s %s may run on one node: their PersistentVolumes are on %s"
-                  .formatted(bound.pods(), nodes.size(), group.displayName, bound.host()))
+                  .formatted(
+                      volumeHosts.pods(), nodes.size(), group.displayName, volumeHosts.host()))
           .markLatent()
-          .related(bound.volume().object().place(), "one of the volumes")
+          .related(volumeHosts.volume().object().place(), "one of the volumes")
           .consequence(group.consequence())
           .help("put each PersistentVolume on a node of its own: kubernetes.io/hostname in its"
               + " nodeAffinity");

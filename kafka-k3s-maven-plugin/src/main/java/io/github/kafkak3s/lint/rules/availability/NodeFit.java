@@ -16,11 +16,11 @@ final class NodeFit {
    * A pod requirement that a Kubernetes node does not meet.
    *
    * @param node the YAML value that sets the requirement
-   * @param demand a description of the requirement, for use in messages
-   * @param host a description of the conflicting property of the Kubernetes node, for use in
-   *     messages
+   * @param requirement a description of the requirement, for use in messages
+   * @param hostProperty a description of the conflicting property of the Kubernetes node, for use
+   *     in messages
    */
-  record UnmetRequirement(YamlNode node, String demand, String host) {}
+  record UnmetRequirement(YamlNode node, String requirement, String hostProperty) {}
 
   /** Returns the first requirement that the node does not meet, or empty if the pod may fit. */
   static Optional<UnmetRequirement> of(Workload workload, KubernetesNode host) {
@@ -74,7 +74,7 @@ final class NodeFit {
   private static Optional<String> labelValue(KubernetesNode host, String key) {
     return switch (key) {
       case NodeRequirements.ARCHITECTURE -> host.architecture();
-      case NodeRequirements.SYSTEM -> Optional.of("linux");
+      case NodeRequirements.OPERATING_SYSTEM -> Optional.of("linux");
       case NodeRequirements.ZONE -> host.zone();
       case NodeRequirements.HOSTNAME ->
         isDeclared(host) ? Optional.of(host.name()) : Optional.empty();

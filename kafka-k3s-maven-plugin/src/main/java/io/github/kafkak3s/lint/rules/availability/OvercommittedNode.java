@@ -24,9 +24,9 @@ public final class OvercommittedNode implements LintRule {
   /**
    * The memory that a K3s server itself uses, in bytes (K3s documentation, "Resource Profiling").
    */
-  private static final BigDecimal SERVER = BigDecimal.valueOf(1_600_000_000L);
+  private static final BigDecimal SERVER_OVERHEAD_BYTES = BigDecimal.valueOf(1_600_000_000L);
 
-  private static final BigDecimal AGENT = BigDecimal.valueOf(275_000_000L);
+  private static final BigDecimal AGENT_OVERHEAD_BYTES = BigDecimal.valueOf(275_000_000L);
 
   /**
    * The fraction of a disk that pods can use. The kubelet of K3s evicts pods if less than 5 % of a
@@ -45,16 +45,16 @@ public final class OvercommittedNode implements LintRule {
       return;
     }
     boolean isOverRequested =
-        reportIfOvercommitted(Demand.REQUESTED_MEMORY, hosts, bundle, reporter)
-            || reportIfOvercommitted(Demand.REQUESTED_CPU, hosts, bundle, reporter);
+        reportIfOvercommitted(ResourceType.REQUESTED_MEMORY, hosts, bundle, reporter)
+            || reportIfOvercommitted(ResourceType.REQUESTED_CPU, hosts, bundle, reporter);
     if (!isOverRequested) {
-      reportIfOvercommitted(Demand.MEMORY_LIMIT, hosts, bundle, reporter);
+      reportIfOvercommitted(ResourceType.MEMORY_LIMIT, hosts, bundle, reporter);
     }
-    reportIfOvercommitted(Demand.DISK, hosts, bundle, reporter);
+    reportIfOvercommitted(ResourceType.DISK, hosts, bundle, reporter);
   }
 
   /** A node resource that pods consume. */
-  private enum Demand {
+  private enum ResourceType {
     REQUESTED_MEMORY("a memory request", KubernetesNode::memory),
     REQUESTED_CPU("a cpu request", KubernetesNode::cpu),
     MEMORY_LIMIT("a memory limit", KubernetesNode::memory),
@@ -63,7 +63,7 @@ public final class OvercommittedNode implements LintRule {
     private final String shown;
     private final Function<KubernetesNode, Optional<Quantity>> has;
 
-    Demand(String shown, Function<KubernetesNode, Optional<Quantity>> has) {
+    ResourceType(String shown, Function<KubernetesNode, Optional<Quantity>> has) {
       this.shown = shown;
       this.has = has;
     }
@@ -84,7 +84,9 @@ public final class OvercommittedNode implements LintRule {
     private BigDecimal availableCapacity(KubernetesNode host) {
       BigDecimal all = has.apply(host).orElseThrow().amount();
       return switch (this) {
-        case MEMORY_LIMIT -> all.subtract(host.isServer() ? SERVER : AGENT).max(BigDecimal.ZERO);
+        case MEMORY_LIMIT ->
+          all.subtract(host.isServer() ? SERVER_OVERHEAD_BYTES : AGENT_OVERHEAD_BYTES)
+              .max(BigDecimal.ZERO);
         case DISK -> all.multiply(USABLE_DISK);
         default -> all;
       };
@@ -100,7 +102,7 @@ public final class OvercommittedNode implements LintRule {
   private record Pods(PodResources size, int pods) {}
 
   private static boolean reportIfOvercommitted(
-      Demand demand, List<KubernetesNode> hosts, ManifestModel bundle, Reporter reporter) {
+      ResourceType demand, List<KubernetesNode> hosts, ManifestModel bundle, Reporter reporter) {
     if (hosts.stream().anyMatch(host -> demand.has.apply(host).isEmpty())) {
       return false;
     }
@@ -110,7 +112,7 @@ public final class OvercommittedNode implements LintRule {
       demand
           .of(workload, bundle.set())
           .filter(size -> size.amount().signum() > 0)
-          .filter(size -> demand == Demand.DISK || mayBeScheduled(workload, demand, hosts))
+          .filter(size -> demand == ResourceType.DISK || mayBeScheduled(workload, demand, hosts))
           .ifPresent(size -> all.add(new Pods(size, workload.replicas())));
     }
     all.sort(Comparator.comparing((Pods pods) -> pods.size().amount()).reversed());
@@ -133,8 +135,8 @@ public final class OvercommittedNode implements LintRule {
 
   /** Returns whether a pod fits on at least one empty node. KK7015 reports pods that do not. */
   private static boolean mayBeScheduled(
-      Workload workload, Demand demand, List<KubernetesNode> hosts) {
-    String resource = demand == Demand.REQUESTED_CPU ? "cpu" : "memory";
+      Workload workload, ResourceType demand, List<KubernetesNode> hosts) {
+    String resource = demand == ResourceType.REQUESTED_CPU ? "cpu" : "memory";
     return PodResources.of(workload, "requests", resource)
         .map(asked -> hosts.stream()
             .map(host -> demand.has.apply(host).orElseThrow())
@@ -142,9 +144,9 @@ public final class OvercommittedNode implements LintRule {
         .orElse(true);
   }
 
-  private static long podsThatFit(BigDecimal size, List<BigDecimal> room) {
+  private static long podsThatFit(BigDecimal size, List<BigDecimal> capacities) {
     long places = 0;
-    for (BigDecimal each : room) {
+    for (BigDecimal each : capacities) {
       places += each.divide(size, 0, RoundingMode.DOWN)
           .min(BigDecimal.valueOf(1_000_000))
           .longValue();
@@ -153,7 +155,7 @@ public final class OvercommittedNode implements LintRule {
   }
 
   private static void report(
-      Demand demand, Pods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
+      ResourceType demand, Pods pods, long count, List<KubernetesNode> hosts, Reporter reporter) {
     List<Quantity> sizes =
         hosts.stream().map(host -> demand.has.apply(host).orElseThrow()).toList();
     String size = new Quantity(pods.size().amount(), sizes.get(0).form()).toCanonicalForm();
@@ -172,7 +174,7 @@ public final class OvercommittedNode implements LintRule {
                     demand.shown,
                     size,
                     shown,
-                    demand == Demand.MEMORY_LIMIT
+                    demand == ResourceType.MEMORY_LIMIT
                         ? "; K3s itself uses 1.6 GB on a server and 0.3 GB on an agent"
                         : ""))
         .consequence(

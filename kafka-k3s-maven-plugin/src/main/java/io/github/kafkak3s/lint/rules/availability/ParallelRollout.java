@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class ParallelRollout implements LintRule {
   private static final String STRATEGY = "updateStrategy";
   private static final String ROLLING = "rollingUpdate";
-  private static final String MAX = "maxUnavailable";
+  private static final String MAX_UNAVAILABLE = "maxUnavailable";
   private static final String PARTITION = "partition";
 
   @Override
@@ -44,7 +44,7 @@ public final class ParallelRollout implements LintRule {
   private static void checkMaxUnavailable(
       KafkaCluster cluster, Workload workload, Reporter reporter) {
     K8sObject object = workload.object();
-    String text = object.node().textAt("spec", STRATEGY, ROLLING, MAX);
+    String text = object.node().textAt("spec", STRATEGY, ROLLING, MAX_UNAVAILABLE);
     int number = Math.min(workload.replicas(), RollingUpdate.podsAtOnce(workload));
     for (FaultTolerance tolerance : FaultTolerance.of(cluster)) {
       List<Workload> ofPods =
@@ -52,7 +52,7 @@ public final class ParallelRollout implements LintRule {
       if (Math.min(number, Collections.frequency(ofPods, workload)) > tolerance.max()) {
         reporter
             .at(
-                object.placeOf("spec", STRATEGY, ROLLING, MAX),
+                object.placeOf("spec", STRATEGY, ROLLING, MAX_UNAVAILABLE),
                 "a rolling update of %s restarts %s pods at once (maxUnavailable: %s), but %s tolerates only %s"
                     .formatted(
                         object.displayName(), number, text, tolerance.subject(), tolerance.max()))

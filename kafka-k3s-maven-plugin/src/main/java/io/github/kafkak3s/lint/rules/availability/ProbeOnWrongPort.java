@@ -103,16 +103,18 @@ public final class ProbeOnWrongPort implements NodeRule {
   }
 
   private static void reportClosedPort(
-      KafkaNode node, Probe probe, Place place, String asked, Reporter reporter) {
+      KafkaNode node, Probe probe, Place place, String probedAddress, Reporter reporter) {
     String fault = "connects to %s, but Kafka listens on %s"
-        .formatted(asked, OpenPorts.describeListenerPorts(node));
+        .formatted(probedAddress, OpenPorts.describeListenerPorts(node));
     report(node, probe, place, fault, reporter).help("use the port of one of these listeners");
   }
 
   private static Reporter.FindingBuilder report(
-      KafkaNode node, Probe probe, Place place, String fault, Reporter reporter) {
+      KafkaNode node, Probe probe, Place place, String problem, Reporter reporter) {
     return reporter
-        .at(place, "the %s of %s %s".formatted(probe.field(), node.workload().displayName(), fault))
+        .at(
+            place,
+            "the %s of %s %s".formatted(probe.field(), node.workload().displayName(), problem))
         .consequence(
             probe.field().equals("readinessProbe")
                 ? "the probe always fails: the pod never becomes ready"

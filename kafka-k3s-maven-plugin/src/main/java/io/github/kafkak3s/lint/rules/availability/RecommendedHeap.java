@@ -42,15 +42,15 @@ record RecommendedHeap(
    */
   private static final long MAX_HEAP = 6 * 1024;
 
-  static RecommendedHeap of(KafkaNode node, boolean isOurs) {
-    boolean isController = node.isOnlyController();
+  static RecommendedHeap of(KafkaNode node, boolean isGeneratedBundle) {
+    boolean isController = node.isDedicatedController();
     long buffer = buffer(node).orElse(0L);
     return new RecommendedHeap(
         Math.max(MIN_HEAP, buffer == 0 ? 0 : buffer + 2 * BUFFER_OVERHEAD),
         isController ? CONTROLLER_OVERHEAD : BROKER_OVERHEAD,
         buffer,
         isController ? CONTROLLER_OVERHEAD : MIN_CACHE,
-        isOurs);
+        isGeneratedBundle);
   }
 
   /** Returns the size of the log cleaner's buffer, allocated at startup, in MiB. */

@@ -18,7 +18,7 @@ final class RemovedJvmOptions {
       """.split(" "));
 
   /** The first Java release that rejects each option. */
-  private static final Map<String, Integer> SINCE = parseRemovalTable("""
+  private static final Map<String, Integer> REMOVED_IN = parseRemovalTable("""
       9 -Xincgc GCLogFileSize NumberOfGCLogFiles PrintAdaptiveSizePolicy \
       PrintGCApplicationConcurrentTime PrintGCApplicationStoppedTime PrintGCDateStamps \
       PrintGCTimeStamps PrintHeapAtGC PrintReferenceGC PrintTenuringDistribution \
@@ -70,7 +70,7 @@ final class RemovedJvmOptions {
         int equals = word.indexOf('=');
         name = word.substring(start, equals < 0 ? word.length() : equals);
       }
-      int since = name.startsWith("CMS") ? CMS : SINCE.getOrDefault(name, Integer.MAX_VALUE);
+      int since = name.startsWith("CMS") ? CMS : REMOVED_IN.getOrDefault(name, Integer.MAX_VALUE);
       if (java >= since) {
         return Optional.of(word);
       }

@@ -20,7 +20,7 @@ final class RepeatedFormat {
   private static final Set<String> FLAGS = Set.of("--ignore-formatted", "-g");
 
   /** Programs that a script may use to empty the disk before formatting it. */
-  private static final Set<String> CLEARING = Set.of("rm", "find", "mv", "rsync", "unlink");
+  private static final Set<String> CLEANUP_PROGRAMS = Set.of("rm", "find", "mv", "rsync", "unlink");
 
   private static final Pattern AND_START = Pattern.compile(
       "kafka-storage(?:\\.sh)?\\s+format(?:\\\\\\n|[^\\n|;&])*&&\\s*(?:\\\\\\n\\s*)?(?:exec\\s+)?\\S*kafka-server-start");
@@ -44,12 +44,12 @@ final class RepeatedFormat {
       ScriptRun run = container.runs().get(i);
       String text = container.scripts().get(i).text().renderWithPlaceholder("");
       boolean mayClear =
-          run.commands().stream().anyMatch(command -> CLEARING.contains(command.name()));
+          run.commands().stream().anyMatch(command -> CLEANUP_PROGRAMS.contains(command.name()));
       for (Command command : run.commands()) {
         boolean ends = command.failure() == Command.Failure.STOPS
             || command.failure() == Command.Failure.TESTED
                 && AND_START.matcher(text).find();
-        boolean isCalled = command.certain() || checksOtherDirectory(node, text);
+        boolean isCalled = command.alwaysRuns() || checksOtherDirectory(node, text);
         if (!mayClear && ends && isCalled && isFormat(command)) {
           return Optional.of(command);
         }

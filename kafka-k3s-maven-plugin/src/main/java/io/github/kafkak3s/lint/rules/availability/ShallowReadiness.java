@@ -36,7 +36,7 @@ public final class ShallowReadiness implements TemplateRule {
           node,
           "have no readiness probe",
           "add a readinessProbe with tcpSocket on the %s's port, and set minReadySeconds: 30"
-              .formatted(node.isOnlyController() ? "controller" : "broker"));
+              .formatted(node.isDedicatedController() ? "controller" : "broker"));
     } else if (!readiness.get().isExec() && object.node().at("spec", "minReadySeconds") == null) {
       report(
           reporter,
@@ -48,11 +48,11 @@ public final class ShallowReadiness implements TemplateRule {
   }
 
   private static void report(
-      Reporter reporter, Place place, KafkaNode node, String what, String help) {
+      Reporter reporter, Place place, KafkaNode node, String problem, String help) {
     reporter
-        .at(place, "the pods of %s %s".formatted(node.workload().displayName(), what))
+        .at(place, "the pods of %s %s".formatted(node.workload().displayName(), problem))
         .consequence(
-            node.isOnlyController()
+            node.isDedicatedController()
                 ? "a rolling update restarts the next controller before this one has joined the "
                     + "quorum again: for that time there is no leader"
                 : "a rolling update restarts the next broker while partitions are "

@@ -51,7 +51,7 @@ public final class StartFails implements LintRule {
     for (KafkaNode node : bundle.nodes()) {
       for (ContainerRun container : node.runs()) {
         int last = container.runs().size() - 1;
-        if (last >= 0 && container.runs().get(last).isUnderstood()) {
+        if (last >= 0 && container.runs().get(last).isFullyAnalyzed()) {
           ScriptRun run = container.runs().get(last);
           boolean fails = run.end() == ScriptRun.End.FAILS;
           boolean endsEarly = !container.isInit()
@@ -108,7 +108,7 @@ public final class StartFails implements LintRule {
   private static void report(
       KafkaNode node, ContainerRun container, ScriptRun run, Place place, Reporter reporter) {
     String name = container.container().name();
-    String why = run.failure().map(failure -> ": " + failure.what()).orElse("");
+    String why = run.failure().map(failure -> ": " + failure.description()).orElse("");
     reporter
         .at(
             place,

@@ -62,7 +62,7 @@ public final class Unschedulable implements LintRule {
     }
     NodeFit.UnmetRequirement first = misfits.get(0);
     List<String> shown = misfits.stream()
-        .map(NodeFit.UnmetRequirement::host)
+        .map(NodeFit.UnmetRequirement::hostProperty)
         .distinct()
         .limit(MAX_SHOWN)
         .toList();
@@ -72,7 +72,7 @@ public final class Unschedulable implements LintRule {
             "a pod of %s needs %s, but no node fits: %s%s"
                 .formatted(
                     workload.displayName(),
-                    first.demand(),
+                    first.requirement(),
                     String.join(", ", shown),
                     misfits.size() > MAX_SHOWN ? ", …" : ""))
         .consequence("the pod stays Pending")

@@ -17,7 +17,7 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
    * Matches a name that ends with a content hash. The second alternative covers Kustomize hashes
    * that contain no digit.
    */
-  private static final Pattern HASHED =
+  private static final Pattern HASHED_NAME =
       Pattern.compile("(?:^|-)(?:(?=[a-z]*+[0-9])[a-z0-9]{8,}+|[bcdfghkmt]{10})$");
 
   @Override
@@ -66,6 +66,6 @@ public final class ConfigChangeWithoutRollout implements WorkloadRule {
    */
   private static boolean isImmutableOrHashed(K8sObject configMap) {
     return configMap.node().textAt("immutable").equals("true")
-        || HASHED.matcher(configMap.name()).find();
+        || HASHED_NAME.matcher(configMap.name()).find();
   }
 }

@@ -26,7 +26,7 @@ import java.util.function.Function;
 public final class DriftProneForm implements LintRule {
   private static final String REMOVE = "remove it";
   private static final Set<String> QUANTITIES = Set.of("requests", "limits", "hard", "capacity");
-  private static final Set<String> DROPPED =
+  private static final Set<String> DROPPED_FIELDS =
       Set.of("requests", "limits", "labels", "annotations", "nodeSelector");
 
   /** API groups whose objects have duration fields. */
@@ -83,7 +83,9 @@ public final class DriftProneForm implements LintRule {
     if (name.equals("ports") && value instanceof YamlList ports) {
       ports.items().forEach(port -> checkPortProtocol(port, reporter));
     }
-    if (DROPPED.contains(name) && value instanceof YamlMap map && map.entries().isEmpty()) {
+    if (DROPPED_FIELDS.contains(name)
+        && value instanceof YamlMap map
+        && map.entries().isEmpty()) {
       report(entry.keyPlace(), name + " is empty; the API server drops it", REMOVE, reporter);
     }
   }
@@ -113,10 +115,10 @@ public final class DriftProneForm implements LintRule {
 
   /** Reports a value that differs from the normalized form that the API server stores. */
   private static void checkCanonicalForm(
-      YamlMap.Entry entry, Function<String, Optional<String>> form, Reporter reporter) {
+      YamlMap.Entry entry, Function<String, Optional<String>> normalizer, Reporter reporter) {
     if (entry.value() instanceof YamlScalar scalar) {
       String text = scalar.text();
-      String stored = form.apply(text).orElse(text);
+      String stored = normalizer.apply(text).orElse(text);
       if (!stored.equals(text)) {
         String what =
             "%s: %s is stored as %s".formatted(entry.name(), Texts.shortenForDisplay(text), stored);
@@ -152,9 +154,9 @@ public final class DriftProneForm implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String what, String help, Reporter reporter) {
+      Place place, String problem, String help, Reporter reporter) {
     return reporter
-        .at(place, what)
+        .at(place, problem)
         .consequence(
             "Argo CD can compare the text with the stored form and show the object as OutOfSync"
                 + " after every sync")

@@ -49,7 +49,7 @@ public final class FluxSubstitution implements LintRule {
   }
 
   private static void scan(
-      YamlScalar scalar, K8sObject object, List<K8sObject> builds, Reporter reporter) {
+      YamlScalar scalar, K8sObject object, List<K8sObject> fluxKustomizations, Reporter reporter) {
     String text = scalar.text();
     int line = 1;
     for (int i = 0; i + 1 < text.length(); i++) {
@@ -59,8 +59,8 @@ public final class FluxSubstitution implements LintRule {
       } else if (text.charAt(i) == '$' && (next == '$' || next == '{')) {
         int end = next == '$' ? i + 1 : text.indexOf('}', i);
         String found = text.substring(i, end < 0 ? text.length() : end + 1);
-        if (!isFluxVariable(found, builds)) {
-          report(scalar.placeOfLine(line), found, object, !builds.isEmpty(), reporter);
+        if (!isFluxVariable(found, fluxKustomizations)) {
+          report(scalar.placeOfLine(line), found, object, !fluxKustomizations.isEmpty(), reporter);
           return;
         }
         i++;
@@ -72,25 +72,29 @@ public final class FluxSubstitution implements LintRule {
    * Returns whether a Flux Kustomization defines the variable, or may define it through
    * {@code substituteFrom}.
    */
-  private static boolean isFluxVariable(String text, List<K8sObject> builds) {
+  private static boolean isFluxVariable(String text, List<K8sObject> fluxKustomizations) {
     Matcher variable = VARIABLE.matcher(text);
     return variable.matches()
-        && builds.stream()
+        && fluxKustomizations.stream()
             .map(build -> build.node().at("spec", "postBuild"))
             .anyMatch(build -> build.at("substituteFrom") != null
                 || build.at("substitute", variable.group(1)) != null);
   }
 
   private static void report(
-      Place place, String found, K8sObject object, boolean isOn, Reporter reporter) {
+      Place place,
+      String expression,
+      K8sObject object,
+      boolean isSubstitutionEnabled,
+      Reporter reporter) {
     reporter
         .at(
             place,
-            (isOn
+            (isSubstitutionEnabled
                     ? "Flux's post-build substitution rewrites %s in %s"
                     : "Flux's post-build substitution, if it is enabled, rewrites %s in %s")
-                .formatted(Texts.shortenForDisplay(found), object.displayName()))
-        .severity(isOn ? ERROR : INFO)
+                .formatted(Texts.shortenForDisplay(expression), object.displayName()))
+        .severity(isSubstitutionEnabled ? ERROR : INFO)
         .consequence(
             "Flux replaces an unknown variable with an empty string or fails the Kustomization,"
                 + " and replaces $$ with $")

@@ -59,10 +59,10 @@ public final class NoKustomization implements LintRule {
         .anyMatch(file -> file.getKey().contains("kafka") || file.getValue().contains("kafka"));
   }
 
-  private static void report(Kustomized.Problem fault, Reporter reporter) {
+  private static void report(Kustomized.Problem problem, Reporter reporter) {
     Reporter.FindingBuilder finding =
-        reporter.at(fault.place(), fault.message()).help(fault.help()).affectsKafka();
-    switch (fault.effect()) {
+        reporter.at(problem.place(), problem.message()).help(problem.help()).affectsKafka();
+    switch (problem.effect()) {
       case IGNORED -> finding.consequence("Kustomize ignores the entry without a message");
       case NEEDS_FILE ->
         finding.consequence(

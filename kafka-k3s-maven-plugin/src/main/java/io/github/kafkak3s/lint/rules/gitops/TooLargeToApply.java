@@ -35,8 +35,8 @@ public final class TooLargeToApply implements LintRule {
    * Adds the JSON size of a value, in bytes, to a running total. Stops counting once the limit is
    * exceeded.
    */
-  private static long addJsonSize(YamlNode node, long before) {
-    long size = before + 2;
+  private static long addJsonSize(YamlNode node, long runningTotal) {
+    long size = runningTotal + 2;
     if (node instanceof YamlMap map) {
       for (YamlMap.Entry entry : map.entries()) {
         size = size > MAX_BYTES

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * listeners, voters and node ids inside those objects.
  */
 public final class UnrelocatableOverlay implements LintRule {
-  private static final Set<String> CHANGING =
+  private static final Set<String> TRANSFORMER_FIELDS =
       Set.of("namespace", "namePrefix", "nameSuffix", "replicas", "commonLabels", "images");
-  private static final Set<String> BREAKING = Set.of("namePrefix", "nameSuffix");
+  private static final Set<String> RENAMING_FIELDS = Set.of("namePrefix", "nameSuffix");
 
   /** Matches a cluster DNS name. Group 1 is its namespace. */
   private static final Pattern NAMESPACE = Pattern.compile("\\.([a-z0-9-]{1,63})\\.svc\\b");
@@ -40,9 +40,11 @@ public final class UnrelocatableOverlay implements LintRule {
     for (Deployer deployer : bundle.set().deployers()) {
       checkNamespace(deployer, isGenerated, reporter);
       for (YamlMap.Entry entry : deployer.overrides().values()) {
-        if (isGenerated && CHANGING.contains(entry.name()) && !entry.name().equals("namespace")) {
+        if (isGenerated
+            && TRANSFORMER_FIELDS.contains(entry.name())
+            && !entry.name().equals("namespace")) {
           report(entry.keyPlace(), deployer.object().displayName(), entry.name(), reporter)
-              .impact(BREAKING.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
+              .impact(RENAMING_FIELDS.contains(entry.name()) ? Impact.CANNOT_RUN : Impact.OTHER);
         }
       }
     }
@@ -122,7 +124,7 @@ public final class UnrelocatableOverlay implements LintRule {
   private static void checkKustomizations(ManifestModel bundle, Reporter reporter) {
     for (K8sObject kustomization : bundle.set().kustomizations()) {
       for (YamlMap.Entry entry : kustomization.node().entries()) {
-        if (CHANGING.contains(entry.name())) {
+        if (TRANSFORMER_FIELDS.contains(entry.name())) {
           report(entry.keyPlace(), "the kustomization", entry.name(), reporter);
         }
       }
@@ -136,9 +138,9 @@ public final class UnrelocatableOverlay implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      Place place, String who, String what, Reporter reporter) {
+      Place place, String subject, String field, Reporter reporter) {
     return reporter
-        .at(place, "%s changes %s of a generated bundle".formatted(who, what))
+        .at(place, "%s changes %s of a generated bundle".formatted(subject, field))
         .consequence("Kustomize does not change advertised listeners, voters, node ids and the"
             + " configuration checksum: the brokers cannot connect to each other, or connect"
             + " to another cluster")

@@ -9,7 +9,7 @@ import java.util.Set;
  * architecture names.
  */
 final class Architectures {
-  private static final Map<String, String> ENDINGS = Map.of(
+  private static final Map<String, String> TAG_SUFFIXES = Map.of(
       "amd64", "amd64",
       "x86_64", "amd64",
       "arm64", "arm64",
@@ -27,7 +27,7 @@ final class Architectures {
     Set<String> maker = image.shortRepository().equals("wurstmeister/kafka")
         ? Set.of("amd64")
         : image.kafkaImageFamily().architectures(tag);
-    boolean isSingle = ENDINGS.containsKey(ending) && ending.length() < tag.length();
-    return isSingle && !maker.isEmpty() ? Set.of(ENDINGS.get(ending)) : maker;
+    boolean isSingle = TAG_SUFFIXES.containsKey(ending) && ending.length() < tag.length();
+    return isSingle && !maker.isEmpty() ? Set.of(TAG_SUFFIXES.get(ending)) : maker;
   }
 }

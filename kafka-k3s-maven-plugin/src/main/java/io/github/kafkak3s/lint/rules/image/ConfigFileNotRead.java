@@ -19,7 +19,7 @@ public final class ConfigFileNotRead implements LintRule {
    * The properties for which the message contrasts the effective value with the value in the unread
    * file, most important first.
    */
-  private static final List<String> IMPORTANT = List.of(
+  private static final List<String> KEY_PROPERTIES = List.of(
       "default.replication.factor",
       "min.insync.replicas",
       "auto.create.topics.enable",
@@ -45,7 +45,7 @@ public final class ConfigFileNotRead implements LintRule {
 
   private static void report(Reporter reporter, KafkaNode node, ConfigFile file) {
     List<ConfigFile.Entry> dead = file.properties().orElseThrow().entries();
-    String instead = IMPORTANT.stream()
+    String instead = KEY_PROPERTIES.stream()
         .flatMap(name -> describeDifference(node, file, name).stream())
         .limit(MAX_SHOWN)
         .collect(Collectors.joining(", "));

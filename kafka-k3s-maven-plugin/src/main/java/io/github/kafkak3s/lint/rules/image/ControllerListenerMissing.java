@@ -57,7 +57,7 @@ public final class ControllerListenerMissing implements LintRule {
         .anyMatch(name -> bound.contains(name.toUpperCase(Locale.ROOT)));
     Place place = options
         .withImageDefaults("listeners")
-        .filter(option -> option.isWritten() && !isCase)
+        .filter(option -> option.isExplicit() && !isCase)
         .or(() -> written)
         .map(NodeOption::definitionPlace)
         .orElse(options.placeOfAbsent());
@@ -95,12 +95,13 @@ public final class ControllerListenerMissing implements LintRule {
   /**
    * Returns the first listener that is not advertised, which is presumably the controller listener.
    */
-  private static Optional<String> findUnadvertisedListener(List<String> bound, Options options) {
+  private static Optional<String> findUnadvertisedListener(
+      List<String> listenerNames, Options options) {
     Optional<List<ListenerAddress>> advertised =
         options.value("advertised.listeners").flatMap(ListenerAddress::parseAll);
     return advertised.isEmpty()
         ? Optional.empty()
-        : bound.stream()
+        : listenerNames.stream()
             .filter(
                 name -> advertised.get().stream().noneMatch(each -> each.name().equals(name)))
             .findFirst();

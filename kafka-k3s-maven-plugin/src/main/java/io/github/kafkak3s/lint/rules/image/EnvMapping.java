@@ -54,19 +54,19 @@ public final class EnvMapping implements TemplateRule {
    * unknown, because the name is then ambiguous: {@code sasl.ssl.…} could also belong to a listener
    * named SASL.
    */
-  private static Optional<String> findIntendedListenerProperty(KafkaNode node, String rest) {
+  private static Optional<String> findIntendedListenerProperty(KafkaNode node, String suffix) {
     Set<String> names = node.listeners().stream()
         .map(listener -> listener.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.toSet());
     return names.stream()
-        .filter(name -> rest.startsWith(name + "."))
+        .filter(name -> suffix.startsWith(name + "."))
         .findFirst()
         .or(() -> names.stream()
             .filter(name ->
-                replaceSeparatorsWithDots(rest).startsWith(replaceSeparatorsWithDots(name) + "."))
+                replaceSeparatorsWithDots(suffix).startsWith(replaceSeparatorsWithDots(name) + "."))
             .findFirst())
         .map(name ->
-            LISTENER + name + "." + correctScramMechanismName(rest.substring(name.length() + 1)));
+            LISTENER + name + "." + correctScramMechanismName(suffix.substring(name.length() + 1)));
   }
 
   private static String correctScramMechanismName(String option) {

@@ -13,7 +13,7 @@ import java.util.Set;
  * published entrypoints of the images.
  */
 public final class ForeignImageVariable implements TemplateRule {
-  private static final String OTHERS = "confluentinc/cp-kafka or apache/kafka";
+  private static final String CONFLUENT_OR_APACHE = "confluentinc/cp-kafka or apache/kafka";
 
   private static final String CLUSTER_ID = "CLUSTER_ID";
   private static final String BITNAMI_CLUSTER_ID = "KAFKA_KRAFT_CLUSTER_ID";
@@ -66,7 +66,7 @@ public final class ForeignImageVariable implements TemplateRule {
     }
     boolean isOfOthers = node.image() == KafkaImage.BITNAMI
         && (name.equals(CLUSTER_ID) || isConfluentStyleOption(node, name));
-    return isOfOthers ? Optional.of(OTHERS) : Optional.empty();
+    return isOfOthers ? Optional.of(CONFLUENT_OR_APACHE) : Optional.empty();
   }
 
   private static boolean isConfluentStyleOption(KafkaNode node, String name) {
@@ -127,7 +127,7 @@ public final class ForeignImageVariable implements TemplateRule {
     Optional<String> option = imageWithOtherNamingScheme(node.image()).propertyForVariable(name);
     return option
         .flatMap(node.effective()::withDefaults)
-        .flatMap(setting -> setting.isWritten()
+        .flatMap(setting -> setting.isExplicit()
             ? Optional.of("the value of %s that is set elsewhere applies".formatted(option.get()))
             : setting.value().map(value -> "%s=%s applies".formatted(option.get(), value)))
         .or(() -> option.map(each -> each + " is not set"))

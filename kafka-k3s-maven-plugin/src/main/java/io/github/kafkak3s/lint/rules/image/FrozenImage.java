@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 
 /** KK4013: reports images that cannot be pulled or are no longer updated. */
 public final class FrozenImage implements LintRule {
-  private static final Set<String> HUB =
+  private static final Set<String> DOCKER_HUB_HOSTS =
       Set.of("docker.io", "index.docker.io", "registry-1.docker.io", "registry.hub.docker.com");
 
   /**
    * The Bitnami repositories from which all tags have been deleted. The other Bitnami repositories
    * still have the tag {@code latest} (bitnami/containers#83267).
    */
-  private static final Set<String> EMPTY =
+  private static final Set<String> EMPTY_REPOSITORIES =
       Set.of("bitnami/etcd", "bitnami/kafka", "bitnami/kafka-exporter", "bitnami/zookeeper");
 
   private static final Set<String> UNMAINTAINED =
@@ -33,7 +33,7 @@ public final class FrozenImage implements LintRule {
   /** Matches repositories that hold Helm charts, which are not runnable images. */
   private static final Pattern CHARTS = Pattern.compile("(.*/)?(bitnamicharts|strimzi-helm)/.*");
 
-  private static final Pattern LIKE_CHARTS = Pattern.compile("(.*/)?(helm-?)?charts/.*");
+  private static final Pattern PROBABLE_CHARTS = Pattern.compile("(.*/)?(helm-?)?charts/.*");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -53,7 +53,7 @@ public final class FrozenImage implements LintRule {
     String shown = Texts.shortenForDisplay(image.text());
     boolean isChart =
         image.text().startsWith("oci://") || CHARTS.matcher(image.text()).matches();
-    if (isChart || LIKE_CHARTS.matcher(image.text()).matches()) {
+    if (isChart || PROBABLE_CHARTS.matcher(image.text()).matches()) {
       reporter
           .at(place, shown + (isChart ? " is" : " looks like") + " a Helm chart, not an image")
           .severity(isChart ? ERROR : WARNING)
@@ -97,7 +97,7 @@ public final class FrozenImage implements LintRule {
         || image.tag().isEmpty() && image.digest().isPresent()) {
       return Optional.empty();
     }
-    if (EMPTY.contains(repository)) {
+    if (EMPTY_REPOSITORIES.contains(repository)) {
       return Optional.of("docker.io/" + repository + " has had no tags since September 2025");
     }
     return image.isMutable()
@@ -111,7 +111,7 @@ public final class FrozenImage implements LintRule {
   private static String dockerHubRepository(String repository) {
     int slash = repository.indexOf('/');
     String first = slash < 0 ? "" : repository.substring(0, slash);
-    if (HUB.contains(first)) {
+    if (DOCKER_HUB_HOSTS.contains(first)) {
       return repository.substring(slash + 1);
     }
     return first.contains(".") || first.contains(":") || first.equals("localhost")

@@ -23,7 +23,7 @@ public final class JmxPortInEnv implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     for (JvmPort port : JvmPort.of(node)) {
-      if (port.isOpenedByTools() && !reportProbe(node, port, reporter) && !port.isOfAgent()) {
+      if (port.isOpenedByTools() && !reportProbe(node, port, reporter) && !port.isAgentPort()) {
         reporter
             .at(
                 port.place(),
@@ -86,7 +86,7 @@ public final class JmxPortInEnv implements TemplateRule {
   }
 
   private static String helpForLimitingPortToKafka(KafkaNode node, JvmPort port) {
-    if (port.isOfAgent()) {
+    if (port.isAgentPort()) {
       return "move the option of %s to EXTRA_ARGS, which only kafka-server-start reads"
           .formatted(port.owner().displayName());
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * mode.
  */
 public final class LegacyBrokerId implements TemplateRule {
-  private static final Optional<String> OLD = Optional.of("broker.id");
+  private static final Optional<String> LEGACY_PROPERTY = Optional.of("broker.id");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -19,7 +19,7 @@ public final class LegacyBrokerId implements TemplateRule {
       return;
     }
     for (Variable variable : node.environment().all()) {
-      if (node.image().propertyForVariable(variable.name()).equals(OLD)) {
+      if (node.image().propertyForVariable(variable.name()).equals(LEGACY_PROPERTY)) {
         String current = node.image().variableForProperty("node.id").orElseThrow();
         reporter
             .at(

@@ -14,7 +14,7 @@ public final class ReadOnlyConfigDir implements TemplateRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     if (node.image().mapsAllKafkaVariables() && node.isStartedByImage()) {
-      String file = node.image().writtenFile().orElseThrow();
+      String file = node.image().generatedPropertiesFile().orElseThrow();
       for (String path : List.of(file, node.image().configDirectory().orElseThrow())) {
         Optional<Mount> mount = node.container().mountOf(path);
         if (mount.filter(node.workload()::isReadOnly).isPresent()) {

@@ -46,7 +46,7 @@ public final class ReadOnlyRoot implements TemplateRule {
                   : ""));
     }
     if (isReadOnly
-        && !node.isOnlyController()
+        && !node.isDedicatedController()
         && node.container().image().kafkaImageFamily().hasJava()) {
       checkTempDirectory(node, reporter);
     }

@@ -38,7 +38,7 @@ public final class ServiceLinkEnv implements LintRule {
    * injects a port variable for the Service, and the image rejects that variable as deprecated. See
    * the {@code configure} scripts of the Confluent images.
    */
-  private static final Map<String, String> REJECTING = Map.of(
+  private static final Map<String, String> FAILING_IMAGE_BY_SERVICE = Map.of(
       "schema-registry",
       "confluentinc/cp-schema-registry",
       "kafka-rest",
@@ -77,7 +77,7 @@ public final class ServiceLinkEnv implements LintRule {
    * Kubernetes injects for a Service.
    */
   private static void checkPort(Workload workload, Service service, Reporter reporter) {
-    String image = REJECTING.get(service.name());
+    String image = FAILING_IMAGE_BY_SERVICE.get(service.name());
     String variable = variablePrefixOf(service) + PORT;
     if (image != null
         && receivesServiceVariables(workload.object(), service)
@@ -133,8 +133,8 @@ public final class ServiceLinkEnv implements LintRule {
 
   /**
    * Returns the environment variables that Kubernetes sets for a Service and that no script unsets.
-   * See "Environment variables" on the Kubernetes page "Service", and the kubelet's {@code
-   * envvars.go}.
+   * See "Environment variables" on the Kubernetes page "Service", and the kubelet's
+   * {@code envvars.go}.
    */
   private static List<String> injectedVariables(KafkaNode node, Service service) {
     String prefix = variablePrefixOf(service);
@@ -157,11 +157,11 @@ public final class ServiceLinkEnv implements LintRule {
   }
 
   private static void report(
-      Reporter reporter, KafkaNode node, Service service, List<String> left) {
-    boolean stops = preventsStart(node, service, left);
-    String names = left.get(0)
-        + (left.size() > 1 ? ", " + left.get(1) : "")
-        + (left.size() > 2 ? " and more" : "");
+      Reporter reporter, KafkaNode node, Service service, List<String> injectedNames) {
+    boolean stops = preventsStart(node, service, injectedNames);
+    String names = injectedNames.get(0)
+        + (injectedNames.size() > 1 ? ", " + injectedNames.get(1) : "")
+        + (injectedNames.size() > 2 ? " and more" : "");
     reporter
         .at(
             node.workload().podPlaceOf(FIELD),
@@ -186,14 +186,15 @@ public final class ServiceLinkEnv implements LintRule {
    * rejects KAFKA_PORT, and Apache's entrypoint replaces its default config file as soon as any
    * property is set.
    */
-  private static boolean preventsStart(KafkaNode node, Service service, List<String> left) {
+  private static boolean preventsStart(
+      KafkaNode node, Service service, List<String> injectedNames) {
     if (node.image().isConfluent()) {
       return service.name().equals(NAME)
-          && left.contains("KAFKA_PORT")
+          && injectedNames.contains("KAFKA_PORT")
           && node.environment().lacks("KAFKA_PORT");
     }
     return node.image().isApache()
         && node.effective().complete()
-        && node.effective().all().stream().noneMatch(NodeOption::isWritten);
+        && node.effective().all().stream().noneMatch(NodeOption::isExplicit);
   }
 }

@@ -29,9 +29,9 @@ public final class WrongArchitecture implements LintRule {
   }
 
   private static void check(
-      Workload workload, Container container, Set<String> needed, Reporter reporter) {
+      Workload workload, Container container, Set<String> architectures, Reporter reporter) {
     Set<String> there = Architectures.of(container.image());
-    for (String one : needed) {
+    for (String one : architectures) {
       if (!there.isEmpty() && !there.contains(one)) {
         Reporter.FindingBuilder report = reporter
             .at(
@@ -47,7 +47,7 @@ public final class WrongArchitecture implements LintRule {
                     + " format error")
             .help(
                 "use an image for that architecture, or set a nodeSelector for kubernetes.io/arch");
-        if (!Collections.disjoint(there, needed)) {
+        if (!Collections.disjoint(there, architectures)) {
           report
               .markLatent(); // The wrong architecture causes a failure only once a pod is scheduled
           // on an unsupported node.
@@ -68,7 +68,7 @@ public final class WrongArchitecture implements LintRule {
         .filter(only -> only.size() == 1)
         .orElse(Set.of()));
     boolean areNodesKnown = workload.podSpec().textAt("nodeName").isEmpty()
-        && Set.of(NodeRequirements.ARCHITECTURE, NodeRequirements.SYSTEM)
+        && Set.of(NodeRequirements.ARCHITECTURE, NodeRequirements.OPERATING_SYSTEM)
             .containsAll(required.labels());
     if (areNodesKnown) {
       for (KubernetesNode node : context.schedulableNodes().orElse(List.of())) {

@@ -36,7 +36,7 @@ public final class ExternalAccessMismatch implements LintRule {
   public void check(ManifestModel bundle, Reporter reporter) {
     List<Route> routes = Route.findAll(bundle);
     for (KafkaCluster cluster : bundle.clusters()) {
-      Map<String, Forwarded> forwarded = new LinkedHashMap<>();
+      Map<String, ForwardedListener> forwarded = new LinkedHashMap<>();
       for (KafkaNode node : cluster.brokers()) {
         List<ExternalAccess> accesses = findClientAccesses(bundle, routes, node);
         boolean isReported = false;
@@ -44,7 +44,7 @@ public final class ExternalAccessMismatch implements LintRule {
           if (isForwarded(cluster, node, access, accesses)) {
             forwarded
                 .computeIfAbsent(
-                    access.listener().name(), name -> new Forwarded(node, new TreeSet<>()))
+                    access.listener().name(), name -> new ForwardedListener(node, new TreeSet<>()))
                 .add(access);
           } else if (!isReported && !mayWorkForExternalClients(bundle, node, access, accesses)) {
             report(bundle, node, access, reporter);
@@ -73,10 +73,10 @@ public final class ExternalAccessMismatch implements LintRule {
   /**
    * A listener that is advertised as localhost.
    *
-   * @param first the first broker that has the listener
+   * @param firstBroker the first broker that has the listener
    * @param ports the ports that must be forwarded from the client's computer
    */
-  private record Forwarded(KafkaNode first, SortedSet<Integer> ports) {
+  private record ForwardedListener(KafkaNode firstBroker, SortedSet<Integer> ports) {
     void add(ExternalAccess access) {
       ports.add(access.listener().advertised().orElseThrow().port());
       if (access.port() > 0) {
@@ -101,10 +101,10 @@ public final class ExternalAccessMismatch implements LintRule {
   }
 
   private static void report(
-      ManifestModel bundle, String listener, Forwarded forwarded, Reporter reporter) {
+      ManifestModel bundle, String listener, ForwardedListener forwarded, Reporter reporter) {
     reporter
         .at(
-            forwarded.first.advertisedPlace(),
+            forwarded.firstBroker.advertisedPlace(),
             "the listener %s is advertised as localhost: only clients on a computer that forwards %s can connect"
                 .formatted(listener, formatPorts(forwarded.ports)))
         .severity(INFO)
@@ -278,9 +278,10 @@ public final class ExternalAccessMismatch implements LintRule {
    * Returns whether no proxy route matches the given host name. Proxies route by this name, which
    * clients send as the TLS server name (SNI).
    */
-  private static boolean isUnrouted(List<Route> routes, List<ExternalAccess> to, String host) {
+  private static boolean isUnrouted(
+      List<Route> routes, List<ExternalAccess> accesses, String host) {
     return host.matches("[a-z0-9.-]*[a-z]")
-        && to.stream().allMatch(each -> each.type() == ExternalAccess.Type.ROUTE)
+        && accesses.stream().allMatch(each -> each.type() == ExternalAccess.Type.ROUTE)
         && routes.stream()
             .filter(route -> !route.isHttp())
             .map(Route::serverNames)

@@ -81,7 +81,7 @@ public final class NetworkPolicyBlocks implements LintRule {
   }
 
   private static void reportBlockedScrape(
-      NetworkPolicy policy, ScrapedPort port, boolean isOurs, Reporter reporter) {
+      NetworkPolicy policy, ScrapedPort port, boolean isGenerated, Reporter reporter) {
     reporter
         .at(
             policy.object().keyPlaceOf("spec", "ingress"),
@@ -95,7 +95,7 @@ public final class NetworkPolicyBlocks implements LintRule {
         .impact(Impact.OTHER)
         .consequence("Prometheus gets \"connection refused\" and shows the target as down")
         .help(
-            isOurs
+            isGenerated
                 ? "open it in kafka.yaml: set spec.metrics.jmxPort: %s".formatted(port.number())
                 : "add an ingress rule or a NetworkPolicy that allows the namespace of "
                     + "Prometheus on this port")
@@ -207,7 +207,7 @@ public final class NetworkPolicyBlocks implements LintRule {
       PolicyView.Block block,
       Workload source,
       Workload target,
-      String what,
+      String traffic,
       String consequence) {
     return reporter
         .at(
@@ -216,7 +216,7 @@ public final class NetworkPolicyBlocks implements LintRule {
                 .formatted(
                     block.policy().object().displayName(),
                     source.object().displayName(),
-                    what,
+                    traffic,
                     target.object().displayName()))
         .affectsKafka()
         .consequence(consequence)

@@ -113,27 +113,27 @@ public final class NodePortRange implements LintRule {
   private record NodePortUse(Service service, Place place) {}
 
   private static boolean reportIfRejected(
-      NodePortUse own,
+      NodePortUse portUse,
       Service.Port port,
       int number,
-      Map<String, NodePortUse> taken,
+      Map<String, NodePortUse> usedPorts,
       Reporter reporter) {
-    NodePortUse first = taken.putIfAbsent(number + port.node().textAt("protocol"), own);
+    NodePortUse first = usedPorts.putIfAbsent(number + port.node().textAt("protocol"), portUse);
     if (!isInRange(number)) {
       reporter
           .at(
-              own.place(),
+              portUse.place(),
               "the node port %s of %s is not in the range %s to %s"
-                  .formatted(number, own.service().object().displayName(), MIN_PORT, MAX_PORT))
+                  .formatted(number, portUse.service().object().displayName(), MIN_PORT, MAX_PORT))
           .consequence("the API server rejects the Service")
           .affectsKafka()
           .help("set nodePort to a port in that range, and advertise it");
     } else if (first != null) {
       reporter
           .at(
-              own.place(),
+              portUse.place(),
               "the node port %s of %s is already used by another Service port"
-                  .formatted(number, own.service().object().displayName()))
+                  .formatted(number, portUse.service().object().displayName()))
           .consequence(
               "the API server rejects the second Service: provided port is already allocated")
           .help("set a different nodePort for each port")
@@ -163,14 +163,14 @@ public final class NodePortRange implements LintRule {
 
   /** Returns the names of the listeners that a node port exposes for at least one broker. */
   private static Set<String> exposedListeners(
-      ManifestModel bundle, KafkaCluster cluster, Set<Integer> opened) {
+      ManifestModel bundle, KafkaCluster cluster, Set<Integer> openPorts) {
     Set<String> names = new HashSet<>();
     for (Workload workload : cluster.workloads()) {
       if (hasNodePort(workload, bundle)) {
         for (KafkaNode node : bundle.nodesOf(workload)) {
           for (NodeListener listener : node.listeners()) {
             Optional<ListenerAddress> address = listener.advertised();
-            if (address.isPresent() && opened.contains(address.get().port())) {
+            if (address.isPresent() && openPorts.contains(address.get().port())) {
               names.add(listener.name());
             }
           }

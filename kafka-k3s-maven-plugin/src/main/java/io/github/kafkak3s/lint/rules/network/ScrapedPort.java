@@ -117,12 +117,12 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
    */
   private static void addAnnotatedPort(
       Map<String, String> annotations,
-      List<String> declared,
+      List<String> declaredPorts,
       K8sObject object,
       Workload workload,
       List<ScrapedPort> ports) {
     if (annotations.getOrDefault(PREFIX + "scrape", "").equals("true")) {
-      String one = declared.size() == 1 ? declared.get(0) : "";
+      String one = declaredPorts.size() == 1 ? declaredPorts.get(0) : "";
       String port = annotations.getOrDefault(PREFIX + "port", one);
       String by = "Prometheus scrapes by the annotations of " + object.displayName();
       add(by, object, workload, port, ports);
@@ -130,8 +130,13 @@ record ScrapedPort(String scraper, Place place, Workload workload, int number) {
   }
 
   private static void add(
-      String by, K8sObject object, Workload workload, String port, List<ScrapedPort> ports) {
+      String scraperName,
+      K8sObject object,
+      Workload workload,
+      String port,
+      List<ScrapedPort> ports) {
     Ports.resolve(workload, port)
-        .ifPresent(number -> ports.add(new ScrapedPort(by, object.place(), workload, number)));
+        .ifPresent(
+            number -> ports.add(new ScrapedPort(scraperName, object.place(), workload, number)));
   }
 }

@@ -23,7 +23,7 @@ public final class ServiceLbPortClash implements LintRule {
   /**
    * Ports that are already in use on K3s nodes (K3s documentation, "Requirements", inbound rules).
    */
-  private static final Map<Integer, String> USED = Map.of(
+  private static final Map<Integer, String> RESERVED_PORTS = Map.of(
       80, "Traefik",
       443, "Traefik",
       2379, "etcd",
@@ -55,7 +55,7 @@ public final class ServiceLbPortClash implements LintRule {
         String protocol = protocol(port.node());
         Service other =
             first.putIfAbsent("%s/%s/%s".formatted(pool, protocol, port.port()), service);
-        String user = protocol.equals("TCP") ? USED.get(port.port()) : null;
+        String user = protocol.equals("TCP") ? RESERVED_PORTS.get(port.port()) : null;
         if (other != null && !other.object().equals(service.object())) {
           Reporter.FindingBuilder report = reporter
               .at(

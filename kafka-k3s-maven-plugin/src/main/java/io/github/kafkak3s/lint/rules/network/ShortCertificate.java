@@ -65,7 +65,8 @@ public final class ShortCertificate implements LintRule {
             percentage > 0 ? lifetime.getAsLong() * percentage / 100 : lifetime.getAsLong() / 3);
   }
 
-  private static void report(K8sObject certificate, KafkaNode node, long left, Reporter reporter) {
+  private static void report(
+      K8sObject certificate, KafkaNode node, long remainingSeconds, Reporter reporter) {
     reporter
         .at(
             certificate.keyPlaceOf("spec", "duration"),
@@ -74,7 +75,9 @@ public final class ShortCertificate implements LintRule {
                 .formatted(
                     certificate.displayName(),
                     node.workload().displayName(),
-                    left < 2 * DAY ? left / 3600 + " hours" : left / DAY + " days"))
+                    remainingSeconds < 2 * DAY
+                        ? remainingSeconds / 3600 + " hours"
+                        : remainingSeconds / DAY + " days"))
         .consequence(
             "Kafka uses the certificate that it read at startup: once it has expired, brokers "
                 + "and controllers reject each other's connections, and no leader election "

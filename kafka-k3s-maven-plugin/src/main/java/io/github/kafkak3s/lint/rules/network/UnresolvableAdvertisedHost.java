@@ -27,9 +27,10 @@ import java.util.Optional;
 
 /** KK5002: reports advertised hosts that clients or other brokers cannot resolve or connect to. */
 public final class UnresolvableAdvertisedHost implements LintRule {
-  private static final String ANY = "0.0.0.0";
-  private static final String EXITS =
-      "Kafka exits: advertised.listeners cannot use the nonroutable meta-address " + ANY;
+  private static final String WILDCARD_ADDRESS = "0.0.0.0";
+  private static final String EXIT_CONSEQUENCE =
+      "Kafka exits: advertised.listeners cannot use the nonroutable meta-address "
+          + WILDCARD_ADDRESS;
 
   /**
    * Matches a placeholder host in brackets (which Kafka strips) or in capitals, such as
@@ -88,11 +89,14 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                       .formatted(
                           listener.name(), node.podName(), host, problem.get().text()))
               .host(host)
-              .impact(host.equals(ANY) ? Impact.CANNOT_RUN : impactOf(bundle, node, listener))
+              .impact(
+                  host.equals(WILDCARD_ADDRESS)
+                      ? Impact.CANNOT_RUN
+                      : impactOf(bundle, node, listener))
               .severity(problem.get().severity())
               .consequence(
-                  host.equals(ANY)
-                      ? EXITS
+                  host.equals(WILDCARD_ADDRESS)
+                      ? EXIT_CONSEQUENCE
                       : hasPeers(bundle, node) && node.mayBeInterNodeListener(listener)
                           ? "every probe passes, but other brokers and clients cannot connect: the "
                               + "ISR shrinks to one, and acks=all fails"
@@ -116,7 +120,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
           .impact(Impact.CANNOT_RUN);
     } else if (isRejectedWildcard(node, listener)) {
       reportBind(node, listener, ", which Kafka 3.9.0 also advertises (fixed in 3.9.1)", reporter)
-          .consequence(EXITS)
+          .consequence(EXIT_CONSEQUENCE)
           .impact(Impact.CANNOT_RUN);
     }
   }
@@ -141,7 +145,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   private static boolean isRejectedWildcard(KafkaNode node, NodeListener listener) {
     return listener.isController()
         && node.isController()
-        && listener.bind().host().equals(ANY)
+        && listener.bind().host().equals(WILDCARD_ADDRESS)
         && listener.advertised().isEmpty()
         && node.declared().complete()
         && node.rejectsWildcardController();
@@ -168,7 +172,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
       ManifestModel bundle, KafkaNode node, NodeListener listener, Reporter reporter) {
     boolean isUnset = node.declared().lacks("advertised.listeners")
         && node.declared().withImageDefaults("advertised.listeners").isEmpty();
-    boolean isAny = isUnset && listener.bind().host().equals(ANY);
+    boolean isAny = isUnset && listener.bind().host().equals(WILDCARD_ADDRESS);
     boolean isNameless =
         (isUnset || node.declared().findExplicit("advertised.listeners").isPresent())
             && node.advertisesOwnName(listener)
@@ -183,11 +187,11 @@ public final class UnresolvableAdvertisedHost implements LintRule {
                 .formatted(
                     isUnset ? "is not set" : "has no host",
                     listener.name(),
-                    isAny ? ANY : "the name of the pod"))
+                    isAny ? WILDCARD_ADDRESS : "the name of the pod"))
         .impact(isAny ? Impact.CANNOT_RUN : impactOf(bundle, node, listener))
         .consequence(
             isAny
-                ? EXITS
+                ? EXIT_CONSEQUENCE
                 : "clients cannot connect after the bootstrap request (UnknownHostException): only"
                     + " pods of a StatefulSet have DNS names")
         .help(helpText(bundle, node, listener));
@@ -255,12 +259,12 @@ public final class UnresolvableAdvertisedHost implements LintRule {
   }
 
   private static Reporter.FindingBuilder reportBind(
-      KafkaNode node, NodeListener listener, String fault, Reporter reporter) {
+      KafkaNode node, NodeListener listener, String problem, Reporter reporter) {
     return reporter
         .at(
             node.declared().withDefaults("listeners").orElseThrow().keyPlace(),
             "the listener %s of %s binds to %s%s"
-                .formatted(listener.name(), node.podName(), listener.bind().host(), fault))
+                .formatted(listener.name(), node.podName(), listener.bind().host(), problem))
         .help("remove the host: %s://:%s"
             .formatted(listener.name(), listener.bind().port()));
   }
@@ -274,7 +278,7 @@ public final class UnresolvableAdvertisedHost implements LintRule {
     String host = listener.advertised().map(ListenerAddress::host).orElse("");
     boolean isAsked = !listener.isController()
         || node.declared().findExplicit("controller.quorum.voters").isEmpty();
-    return isAsked || host.equals(ANY) ? host : "";
+    return isAsked || host.equals(WILDCARD_ADDRESS) ? host : "";
   }
 
   private static Optional<Problem> findHostProblem(

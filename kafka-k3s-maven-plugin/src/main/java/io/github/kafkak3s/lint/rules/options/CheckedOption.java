@@ -38,7 +38,7 @@ record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
         // maps them to properties.
         boolean isNone = fact.isFromVariable()
             && (!node.image().isKnown() || fact.value().filter(String::isBlank).isPresent());
-        if (fact.isWritten() && !isNone) {
+        if (fact.isExplicit() && !isNone) {
           OptionStatus status = catalogue.status(OptionKind.BROKER, fact.name(), file);
           // Accept properties that were removed in Kafka 3.0 if the image is older than that.
           boolean isThere = status.isRead()

@@ -20,23 +20,23 @@ import java.util.Optional;
 
 /** KK3012: reports a property that is set twice. */
 public final class DuplicateOption implements NodeRule {
-  private static final List<Unit> UNITS = List.of(
-      new Unit("log.retention.ms", "log.retention.minutes", 60_000),
-      new Unit("log.retention.ms", "log.retention.hours", 3_600_000),
-      new Unit("log.retention.minutes", "log.retention.hours", 60),
-      new Unit("log.roll.ms", "log.roll.hours", 3_600_000));
+  private static final List<UnitPair> UNITS = List.of(
+      new UnitPair("log.retention.ms", "log.retention.minutes", 60_000),
+      new UnitPair("log.retention.ms", "log.retention.hours", 3_600_000),
+      new UnitPair("log.retention.minutes", "log.retention.hours", 60),
+      new UnitPair("log.roll.ms", "log.roll.hours", 3_600_000));
 
   /**
    * Two properties that set the same duration in different units. The property with the smaller
    * unit takes precedence.
    */
-  private record Unit(String counts, String larger, double times) {
+  private record UnitPair(String smallerUnitProperty, String largerUnitProperty, double factor) {
     boolean valuesDiffer(Options options) {
-      Optional<Long> time = options.number(counts);
-      Optional<Long> other = options.number(larger);
+      Optional<Long> time = options.number(smallerUnitProperty);
+      Optional<Long> other = options.number(largerUnitProperty);
       return time.isPresent()
           && other.isPresent()
-          && (time.get() < 0 ? other.get() >= 0 : time.get() != other.get() * times);
+          && (time.get() < 0 ? other.get() >= 0 : time.get() != other.get() * factor);
     }
   }
 
@@ -53,9 +53,9 @@ public final class DuplicateOption implements NodeRule {
     }
     checkAlias("node.id", "broker.id", node, reporter);
     checkAlias("log.dirs", "log.dir", node, reporter);
-    for (Unit unit : UNITS) {
+    for (UnitPair unit : UNITS) {
       if (unit.valuesDiffer(node.declared())) {
-        checkAlias(unit.counts(), unit.larger(), node, reporter);
+        checkAlias(unit.smallerUnitProperty(), unit.largerUnitProperty(), node, reporter);
       }
     }
   }
@@ -101,27 +101,28 @@ public final class DuplicateOption implements NodeRule {
     }
   }
 
-  private static void checkAlias(String counts, String alias, KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> one = node.declared().findExplicit(counts);
+  private static void checkAlias(
+      String effectiveName, String alias, KafkaNode node, Reporter reporter) {
+    Optional<NodeOption> one = node.declared().findExplicit(effectiveName);
     Optional<NodeOption> other = node.declared().findExplicit(alias);
     if (one.isEmpty() || other.isEmpty() || node.isZooKeeper()) {
       return;
     }
-    boolean isId = counts.equals("node.id");
+    boolean isId = effectiveName.equals("node.id");
     // Compare the values in every pod, because a constant broker.id may match the node.id of only
     // one pod.
     boolean differs = reporter.bundle().nodesOf(node.workload()).stream()
         .anyMatch(each -> haveDifferentValues(
-            each.declared().findExplicit(counts), each.declared().findExplicit(alias)));
+            each.declared().findExplicit(effectiveName), each.declared().findExplicit(alias)));
     reporter
-        .at(other.get().keyPlace(), alias + " is set as well as " + counts)
+        .at(other.get().keyPlace(), alias + " is set as well as " + effectiveName)
         .about(alias)
         .severity(isId && differs ? ERROR : WARNING)
         .impact(isId && differs ? Impact.CANNOT_RUN : Impact.OTHER)
-        .related(one.get().keyPlace(), counts + " is set here")
+        .related(one.get().keyPlace(), effectiveName + " is set here")
         .consequence(
             !isId
-                ? "Kafka reads " + counts + " and ignores " + alias
+                ? "Kafka reads " + effectiveName + " and ignores " + alias
                 : differs
                     ? "Kafka exits with \"You must set node.id to the same value as broker.id\""
                     : "Kafka fails to start as soon as only one of them is changed")

@@ -62,7 +62,7 @@ record FormatFile(Options options, Reporter reporter) {
    * Reports a listener that is advertised as 0.0.0.0. Without {@code advertised.listeners}, Kafka
    * advertises the values of {@code listeners}.
    */
-  private void checkWildcardAddress(boolean isBroker, boolean isControllerToo) {
+  private void checkWildcardAddress(boolean isBroker, boolean isAlsoController) {
     Optional<NodeOption> advertised = options.findExplicit("advertised.listeners");
     List<String> named =
         listenerAddressesOf(advertised).stream().map(ListenerAddress::name).toList();
@@ -70,7 +70,7 @@ record FormatFile(Options options, Reporter reporter) {
       for (ListenerAddress address : listenerAddressesOf(setting)) {
         boolean isAdvertised = setting.equals(advertised)
             || (controllerListenerNames().contains(address.name())
-                ? isControllerToo && !named.contains(address.name())
+                ? isAlsoController && !named.contains(address.name())
                 : isBroker && advertised.isEmpty());
         if (address.host().equals("0.0.0.0") && isAdvertised) {
           report(

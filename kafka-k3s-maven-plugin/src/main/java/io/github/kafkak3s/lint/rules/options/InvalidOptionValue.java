@@ -62,7 +62,7 @@ public final class InvalidOptionValue implements LintRule {
     if (form != null) {
       return "write each entry as %s, with single commas between them".formatted(form);
     }
-    boolean isRandom = setting.text().raw().contains(PodIdentity.RANDOM_END);
+    boolean isRandom = setting.text().raw().contains(PodIdentity.SAMPLE_RANDOM_SUFFIX);
     return setting.name().equals("node.id")
         ? (isRandom ? "the pod's name ends with random letters; " : "")
             + DuplicateNodeId.helpText(node)
@@ -75,7 +75,7 @@ public final class InvalidOptionValue implements LintRule {
 
   private static Optional<String> findValueProblem(NodeOption setting, KafkaNode node) {
     boolean isImages = setting.isFromVariable() && !node.image().isKnown();
-    if (!setting.isWritten() || isImages) {
+    if (!setting.isExplicit() || isImages) {
       return Optional.empty();
     }
     Optional<String> address = describeMalformedAddress(setting);

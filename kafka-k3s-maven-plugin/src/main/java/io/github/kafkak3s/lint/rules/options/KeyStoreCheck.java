@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Checks the key store type and password of TLS listeners. Kafka assumes JKS if {@code
- * ssl.keystore.type} is not set, and it requires a password for every type except PEM (see Kafka's
- * {@code DefaultSslEngineFactory}).
+ * Checks the key store type and password of TLS listeners. Kafka assumes JKS if
+ * {@code ssl.keystore.type} is not set, and it requires a password for every type except PEM (see
+ * Kafka's {@code DefaultSslEngineFactory}).
  */
 record KeyStoreCheck(KafkaNode node, Reporter reporter) {
   private static final String LOCATION = "ssl.keystore.location";

@@ -49,7 +49,7 @@ public final class LiteralPlaceholder implements NodeRule {
                 setting,
                 each,
                 isNeverExpanded(each, setting.name(), text, node, reporter)));
-      } else if (setting.isWritten()) {
+      } else if (setting.isExplicit()) {
         Optional<Reference> literal = findUnexpandedPlaceholder(
                 setting.raw(), node.effective(), node)
             .or(() -> Placeholders.findUnbracedReferenceInAddress(setting.name(), setting.raw()));

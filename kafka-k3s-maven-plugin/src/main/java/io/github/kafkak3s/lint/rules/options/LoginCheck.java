@@ -1,7 +1,7 @@
 package io.github.kafkak3s.lint.rules.options;
 
 import io.github.kafkak3s.core.diagnostics.Place;
-import io.github.kafkak3s.core.kafka.JaasText.Fault;
+import io.github.kafkak3s.core.kafka.JaasText.SyntaxError;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.JaasSource;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -48,26 +48,27 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
   }
 
   private boolean reportIfInvalid(JaasSource text, NodeListener listener) {
-    Optional<Fault> fault = text.jaas().fault();
+    Optional<SyntaxError> fault = text.jaas().syntaxError();
     if (fault.isPresent()) {
       reporter
           .at(
               text.places().apply(fault.get().line()),
               "%s of %s is not a valid JAAS configuration: %s is missing"
-                  .formatted(text.by(), node.podName(), fault.get().expected()))
+                  .formatted(text.sourceName(), node.podName(), fault.get().expected()))
           .consequence("Kafka cannot parse the JAAS configuration and exits at startup")
           .help("write: <class> required <option>=\"<value>\" … <option>=\"<value>\";")
-          .about(text.by());
+          .about(text.sourceName());
     } else if (text.modules(listener).isEmpty()) {
       reporter
           .at(
               text.places().apply(1),
               "%s of %s has no section %s with a login module, which the listener %s requires"
-                  .formatted(text.by(), node.podName(), JaasSource.SECTION, listener.name()))
+                  .formatted(
+                      text.sourceName(), node.podName(), JaasSource.SECTION, listener.name()))
           .consequence(
               "Kafka exits with \"Could not find a 'KafkaServer' entry in the JAAS configuration\"")
           .help("name the brokers' section " + JaasSource.SECTION)
-          .about(text.by());
+          .about(text.sourceName());
     }
     return fault.isPresent() || text.modules(listener).isEmpty();
   }
@@ -105,7 +106,7 @@ record LoginCheck(KafkaNode node, Reporter reporter) {
             && option.name().length()
                 > listener.prefixedPropertyName(JaasSource.OPTION).length();
       }
-      if (option.isWritten() && option.name().endsWith(JaasSource.OPTION) && !isRead) {
+      if (option.isExplicit() && option.name().endsWith(JaasSource.OPTION) && !isRead) {
         return Optional.of(option);
       }
     }

@@ -21,7 +21,7 @@ final class StartVariables {
    * Variables that a start script reads. The image also converts them to properties, which Kafka
    * ignores.
    */
-  private static final Set<String> READ = Set.of("""
+  private static final Set<String> SCRIPT_VARIABLES = Set.of("""
       KAFKA_DEBUG KAFKA_HOME KAFKA_JMX_HOSTNAME KAFKA_JMX_PORT KAFKA_SSL_KEY_CREDENTIALS \
       KAFKA_SSL_KEYSTORE_CREDENTIALS KAFKA_SSL_KEYSTORE_FILENAME KAFKA_SSL_TRUSTSTORE_CREDENTIALS \
       KAFKA_SSL_TRUSTSTORE_FILENAME \
@@ -30,7 +30,7 @@ final class StartVariables {
   /**
    * Maps common wrong variable names, without the {@code KAFKA_} prefix, to the intended variable.
    */
-  private static final Map<String, String> INTENDED = Map.ofEntries(
+  private static final Map<String, String> INTENDED_NAMES = Map.ofEntries(
       Map.entry("CLUSTER_ID", "CLUSTER_ID"),
       Map.entry("CLUSTER_UUID", "CLUSTER_ID"),
       Map.entry("ENABLE_KRAFT", "KAFKA_PROCESS_ROLES"),
@@ -48,7 +48,7 @@ final class StartVariables {
       Map.entry("LOG4J_LOGLEVEL", "KAFKA_LOG4J_ROOT_LOGLEVEL"),
       Map.entry("ROOT_LOGLEVEL", "KAFKA_LOG4J_ROOT_LOGLEVEL"));
 
-  private static final List<String> OWN = List.of("""
+  private static final List<String> JVM_AND_LOGGING_VARIABLES = List.of("""
       KAFKA_GC_LOG_OPTS KAFKA_HEAP_OPTS KAFKA_JMX_OPTS KAFKA_JVM_PERFORMANCE_OPTS \
       KAFKA_LOG4J_LOGGERS KAFKA_LOG4J_OPTS KAFKA_LOG4J_ROOT_LOGLEVEL KAFKA_OPTS \
       """.split(" "));
@@ -58,22 +58,22 @@ final class StartVariables {
   /**
    * Returns whether an environment variable is used by a script or referenced by another variable.
    *
-   * @param used the variables that the bundle's scripts and other variables refer to
+   * @param usedVariables the variables that the bundle's scripts and other variables refer to
    */
-  static boolean isRead(Set<String> used, String variable) {
-    return READ.contains(variable) || used.contains(variable);
+  static boolean isRead(Set<String> usedVariables, String variable) {
+    return SCRIPT_VARIABLES.contains(variable) || usedVariables.contains(variable);
   }
 
   /** Returns help text for a variable that the image converts to an unknown property. */
   static String helpText(KafkaNode node, String variable) {
     String intended = variable.startsWith(PREFIX) && node.image() != KafkaImage.BITNAMI
-        ? INTENDED.get(variable.substring(PREFIX.length()))
+        ? INTENDED_NAMES.get(variable.substring(PREFIX.length()))
         : null;
     if (intended != null) {
       return "use %s, which the image %s reads"
           .formatted(intended, node.container().image().shortRepository());
     }
-    List<String> names = new ArrayList<>(OWN);
+    List<String> names = new ArrayList<>(JVM_AND_LOGGING_VARIABLES);
     for (String option : node.declared().catalogue().names(OptionKind.BROKER)) {
       node.image().variableForProperty(option).ifPresent(names::add);
     }

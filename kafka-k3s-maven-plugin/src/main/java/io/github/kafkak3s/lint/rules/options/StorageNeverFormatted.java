@@ -4,7 +4,7 @@ import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.lint.NodeRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.FormatTarget;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.nodes.LogDirectory;
@@ -28,7 +28,7 @@ public final class StorageNeverFormatted implements NodeRule {
       return;
     }
     FormatCommand format = node.format();
-    if (format.by() == By.NOTHING) {
+    if (format.formatter() == Formatter.NOTHING) {
       report(node, "no command formats the log directories", UNFORMATTED, reporter);
     } else if (lacksClusterId(format)) {
       report(
@@ -89,7 +89,7 @@ public final class StorageNeverFormatted implements NodeRule {
   }
 
   private static boolean lacksClusterId(FormatCommand format) {
-    return format.by() == By.SCRIPT
+    return format.formatter() == Formatter.SCRIPT
         && !format.words().isEmpty()
         && format.words().stream().noneMatch(StorageNeverFormatted::mayBeClusterId);
   }

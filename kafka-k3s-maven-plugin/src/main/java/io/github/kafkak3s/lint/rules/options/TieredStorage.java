@@ -109,8 +109,8 @@ final class TieredStorage {
   }
 
   private static void checkLocalRetention(
-      String all, Optional<Long> total, Options options, Reporter reporter) {
-    String option = all.replace("log.", "log.local.");
+      String totalProperty, Optional<Long> total, Options options, Reporter reporter) {
+    String option = totalProperty.replace("log.", "log.local.");
     Optional<NodeOption> written = options.findExplicit(option);
     Optional<Long> local = options.number(option);
     if (written.isPresent()
@@ -120,7 +120,7 @@ final class TieredStorage {
       reporter
           .at(
               written.get().keyPlace(),
-              "%s is %s, but %s is %s".formatted(option, local.get(), all, total.get()))
+              "%s is %s, but %s is %s".formatted(option, local.get(), totalProperty, total.get()))
           .consequence("the broker exits at startup (ConfigException)")
           .help(
               "raise the total retention, which includes uploaded segments, or lower the local retention")
@@ -185,14 +185,14 @@ final class TieredStorage {
    * Returns whether a property of the metadata manager is set. Matches by suffix, because the
    * prefix is configurable.
    */
-  private static boolean isSet(Options options, String ending) {
-    return findOptionBySuffix(options, ending).isPresent();
+  private static boolean isSet(Options options, String suffix) {
+    return findOptionBySuffix(options, suffix).isPresent();
   }
 
-  private static Optional<NodeOption> findOptionBySuffix(Options options, String ending) {
+  private static Optional<NodeOption> findOptionBySuffix(Options options, String suffix) {
     return options.all().stream()
         .filter(each -> each.name().contains("remote.log.metadata."))
-        .filter(each -> each.name().endsWith(ending))
+        .filter(each -> each.name().endsWith(suffix))
         .findFirst();
   }
 }

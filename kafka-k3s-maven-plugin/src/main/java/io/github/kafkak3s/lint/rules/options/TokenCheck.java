@@ -20,13 +20,13 @@ import java.util.regex.Pattern;
 record TokenCheck(KafkaNode node, Reporter reporter) {
   private static final String OPTIONS = "sasl.oauthbearer.";
   private static final String PROPERTY = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-  private static final Pattern ALLOWED =
+  private static final Pattern ALLOWED_URLS_OPTION =
       Pattern.compile("-D" + Pattern.quote(PROPERTY) + "=([\"']?)([^\\s\"']*)\\1");
 
   /**
    * The variables that hold JVM options. If a system property is set twice, the last value wins.
    */
-  private static final List<String> JVM = List.of(
+  private static final List<String> JVM_OPTION_VARIABLES = List.of(
       "JAVA_TOOL_OPTIONS",
       "JDK_JAVA_OPTIONS",
       "KAFKA_HEAP_OPTS",
@@ -45,7 +45,7 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
       boolean isOpened = validates && option.name().endsWith(OPTIONS + "jwks.endpoint.url")
           || option.name().endsWith(OPTIONS + "token.endpoint.url")
               && usesHandler("login", "OAuthBearerLoginCallbackHandler");
-      if (option.isWritten() && isOpened && reportIfUrlNotAllowed(option)) {
+      if (option.isExplicit() && isOpened && reportIfUrlNotAllowed(option)) {
         return;
       }
     }
@@ -99,13 +99,13 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
       return Optional.empty();
     }
     String allowed = "";
-    for (String name : JVM) {
+    for (String name : JVM_OPTION_VARIABLES) {
       Optional<Variable> variable = node.environment().get(name);
       if (variable.isPresent()) {
         if (variable.get().value().isEmpty()) {
           return Optional.empty();
         }
-        Matcher property = ALLOWED.matcher(variable.get().value().get());
+        Matcher property = ALLOWED_URLS_OPTION.matcher(variable.get().value().get());
         while (property.find()) {
           allowed = property.group(2);
         }
@@ -119,11 +119,11 @@ record TokenCheck(KafkaNode node, Reporter reporter) {
     String other = OPTIONS + "allow.unverified." + name;
     boolean isSet = !node.declared().complete()
         || node.declared().all().stream()
-            .anyMatch(each ->
-                each.isWritten() && (each.name().endsWith(option) || each.name().endsWith(other)));
+            .anyMatch(each -> each.isExplicit()
+                && (each.name().endsWith(option) || each.name().endsWith(other)));
     if (!isSet) {
       node.declared().all().stream()
-          .filter(each -> each.isWritten() && each.name().endsWith(OPTIONS + "jwks.endpoint.url"))
+          .filter(each -> each.isExplicit() && each.name().endsWith(OPTIONS + "jwks.endpoint.url"))
           .findFirst()
           .ifPresent(keys -> reporter
               .at(keys.definitionPlace(), "%s of %s is not set".formatted(option, node.podName()))

@@ -125,18 +125,18 @@ public final class UnknownOption implements LintRule {
         .isPresent();
   }
 
-  private static boolean differsInOneWord(String[] words, String[] others) {
-    if (words.length != others.length) {
+  private static boolean differsInOneWord(String[] words, String[] otherWords) {
+    if (words.length != otherWords.length) {
       return false;
     }
     int different = 0;
     for (int i = 0; i < words.length; i++) {
-      if (!words[i].equals(others[i])) {
+      if (!words[i].equals(otherWords[i])) {
         different++;
-        int shorter = Math.min(words[i].length(), others[i].length());
-        int longer = Math.max(words[i].length(), others[i].length());
+        int shorter = Math.min(words[i].length(), otherWords[i].length());
+        int longer = Math.max(words[i].length(), otherWords[i].length());
         boolean isAlike =
-            longer - shorter <= 2 && words[i].regionMatches(0, others[i], 0, (shorter + 1) / 2);
+            longer - shorter <= 2 && words[i].regionMatches(0, otherWords[i], 0, (shorter + 1) / 2);
         if (!isAlike) {
           return false;
         }

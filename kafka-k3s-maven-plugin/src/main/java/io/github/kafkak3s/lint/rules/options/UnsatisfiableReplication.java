@@ -30,7 +30,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
    * Maps the replication factor property of each optional internal topic to the failure that occurs
    * if the topic cannot be created. Many clusters never need these topics.
    */
-  private static final Map<String, String> ON_DEMAND = Map.of(
+  private static final Map<String, String> OPTIONAL_TOPIC_FAILURES = Map.of(
       TRANSACTIONS, "transactional producers time out", SHARE, "share consumers get no records");
 
   @Override
@@ -88,7 +88,7 @@ public final class UnsatisfiableReplication implements ClusterRule {
         if (option != null
             && broker.declared().number(factor).orElse(0L) > brokers
             && (!factor.equals(SHARE)
-                || option.isWritten()
+                || option.isExplicit()
                 || cluster.release().has(Threshold.SHARE_GROUPS_BY_DEFAULT))) {
           tooMany.putIfAbsent(factor, option);
         }
@@ -100,14 +100,16 @@ public final class UnsatisfiableReplication implements ClusterRule {
     String factors = tooMany.values().stream()
         .map(ReplicaCounts::describeSetting)
         .collect(Collectors.joining(", "));
-    boolean isOnDemand = ON_DEMAND.keySet().containsAll(tooMany.keySet());
+    boolean isOnDemand = OPTIONAL_TOPIC_FAILURES.keySet().containsAll(tooMany.keySet());
     Reporter.FindingBuilder report = reporter
         .at(
             cluster.brokers().get(0).workload().replicasPlace(),
             "%s, but the %s".formatted(factors, describeBrokerCount(cluster, brokers)))
         .consequence(
             isOnDemand
-                ? tooMany.keySet().stream().map(ON_DEMAND::get).collect(Collectors.joining(", "))
+                ? tooMany.keySet().stream()
+                    .map(OPTIONAL_TOPIC_FAILURES::get)
+                    .collect(Collectors.joining(", "))
                 : "topics with this factor cannot be created (InvalidReplicationFactorException)"
                     + (tooMany.containsKey(OFFSETS)
                         ? "; without the offsets topic, consumers get no records and no error"
@@ -115,11 +117,11 @@ public final class UnsatisfiableReplication implements ClusterRule {
         .help("set %s to %s, or run as many brokers, each with its own node id"
             .formatted(String.join(" and ", tooMany.keySet()), brokers));
     for (NodeOption option : tooMany.values()) {
-      if (option.isWritten()) {
+      if (option.isExplicit()) {
         report.related(option.keyPlace(), option.name() + " is set here");
       }
     }
-    if (isOnDemand && tooMany.values().stream().noneMatch(NodeOption::isWritten)) {
+    if (isOnDemand && tooMany.values().stream().noneMatch(NodeOption::isExplicit)) {
       report.severity(WARNING);
     }
   }

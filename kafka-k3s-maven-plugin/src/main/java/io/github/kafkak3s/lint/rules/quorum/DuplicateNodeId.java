@@ -25,7 +25,7 @@ public final class DuplicateNodeId implements WorkloadRule {
     int hosts = reporter.bundle().context().schedulableNodes().map(List::size).orElse(-1);
     boolean isOnEach = workload.object().is("DaemonSet")
         && (hosts < 0 || hosts > 1)
-        && Set.of(NodeRequirements.SYSTEM)
+        && Set.of(NodeRequirements.OPERATING_SYSTEM)
             .containsAll(NodeRequirements.of(workload).labels());
     for (KafkaNode node : reporter.bundle().nodesOf(workload)) {
       KafkaNode first =

@@ -7,7 +7,7 @@ import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.dns.HostForm;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.shell.ShellText;
@@ -21,7 +21,7 @@ import java.util.Set;
  * dynamic).
  */
 public final class DynamicQuorumFormat implements LintRule {
-  private static final String DYNAMIC = "controller.quorum.bootstrap.servers";
+  private static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
 
   /**
    * The property that lets a controller join the quorum automatically. It is available since Kafka
@@ -49,7 +49,7 @@ public final class DynamicQuorumFormat implements LintRule {
       if (isFormattedByApacheImage(node) && isDynamic(node) && !isStatic(node)) {
         reporter
             .at(
-                node.declared().findExplicit(DYNAMIC).orElseThrow().keyPlace(),
+                node.declared().findExplicit(BOOTSTRAP_SERVERS).orElseThrow().keyPlace(),
                 "the quorum is dynamic, and the image "
                     + Texts.shortenForDisplay(node.container().image().text())
                     + " formats a controller's disk without naming the initial voters")
@@ -110,7 +110,7 @@ public final class DynamicQuorumFormat implements LintRule {
         return false;
       }
     }
-    return node.format().by() == By.SCRIPT
+    return node.format().formatter() == Formatter.SCRIPT
         && node.isController()
         && node.declared().complete();
   }
@@ -136,7 +136,7 @@ public final class DynamicQuorumFormat implements LintRule {
     List<KafkaNode> observers = new ArrayList<>();
     for (KafkaNode node : cluster.controllers()) {
       List<String> arguments = node.format().arguments();
-      if (node.format().by() == By.SCRIPT && !isStatic(node)) {
+      if (node.format().formatter() == Formatter.SCRIPT && !isStatic(node)) {
         if (arguments.contains("--standalone") || arguments.contains("-s")) {
           alone.add(node);
         } else if (findFlag(arguments, OBSERVER_FLAGS).isPresent()
@@ -217,7 +217,7 @@ public final class DynamicQuorumFormat implements LintRule {
     for (KafkaNode node : cluster.controllers()) {
       // Report nothing if a bootstrap server is outside these manifests, because the controllers
       // may join a quorum that is defined elsewhere.
-      for (String server : node.declared().list(DYNAMIC).orElse(List.of())) {
+      for (String server : node.declared().list(BOOTSTRAP_SERVERS).orElse(List.of())) {
         if (!bundle.resolve(HostForm.withoutPort(server), cluster).refersToBundle()) {
           return;
         }
@@ -244,7 +244,7 @@ public final class DynamicQuorumFormat implements LintRule {
    * no flag that defines the initial voters (see {@code KafkaDockerWrapper} in Kafka 3.9 to 4.4).
    */
   private static boolean isFormattedByApacheImage(KafkaNode node) {
-    return node.format().by() == By.IMAGE
+    return node.format().formatter() == Formatter.IMAGE
         && node.image().isApache()
         && node.isController()
         && node.declared().complete();
@@ -255,6 +255,6 @@ public final class DynamicQuorumFormat implements LintRule {
   }
 
   private static boolean isDynamic(KafkaNode node) {
-    return node.declared().findExplicit(DYNAMIC).isPresent();
+    return node.declared().findExplicit(BOOTSTRAP_SERVERS).isPresent();
   }
 }

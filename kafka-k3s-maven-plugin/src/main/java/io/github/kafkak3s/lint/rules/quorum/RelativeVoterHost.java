@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RelativeVoterHost implements ClusterRule {
   @Override
   public void check(KafkaCluster cluster, Reporter reporter) {
-    Optional<Voters> voters = cluster.voters().filter(each -> each.option().isWritten());
+    Optional<Voters> voters = cluster.voters().filter(each -> each.option().isExplicit());
     if (voters.isEmpty()) {
       return;
     }

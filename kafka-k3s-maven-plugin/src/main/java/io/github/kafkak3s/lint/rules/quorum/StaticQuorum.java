@@ -13,7 +13,7 @@ public final class StaticQuorum implements ClusterRule {
   public void check(KafkaCluster cluster, Reporter reporter) {
     cluster
         .voters()
-        .filter(voters -> voters.option().isWritten() && !cluster.isDynamic())
+        .filter(voters -> voters.option().isExplicit() && !cluster.isDynamic())
         .ifPresent(voters -> reporter
             .at(
                 voters.option().valuePlace(),

@@ -3,7 +3,7 @@ package io.github.kafkak3s.lint.rules.quorum;
 import io.github.kafkak3s.lint.ClusterRule;
 import io.github.kafkak3s.lint.Reporter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand;
-import io.github.kafkak3s.manifests.nodes.FormatCommand.By;
+import io.github.kafkak3s.manifests.nodes.FormatCommand.Formatter;
 import io.github.kafkak3s.manifests.nodes.FormatCommand.Guard;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
@@ -20,8 +20,9 @@ public final class UnguardedFormat implements ClusterRule {
     }
     for (KafkaNode node : cluster.controllers()) {
       FormatCommand format = node.format();
-      boolean formats = (format.by() == By.IMAGE || format.by() == By.SCRIPT)
-          && format.clusterId().filter(String::isEmpty).isEmpty();
+      boolean formats =
+          (format.formatter() == Formatter.IMAGE || format.formatter() == Formatter.SCRIPT)
+              && format.clusterId().filter(String::isEmpty).isEmpty();
       if (formats && format.guard() == Guard.NONE && isStatic(node)) {
         reporter
             .at(format.place(), "a controller whose disk is empty is formatted at every start")

@@ -1,7 +1,5 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ConstraintError;
-import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.Place;
 import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.Quantity;
@@ -9,6 +7,8 @@ import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ConstraintError;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.Container;
 import io.github.kafkak3s.manifests.objects.K8sObject;
@@ -121,9 +121,9 @@ public final class ApiValidation implements LintRule {
   }
 
   private static void report(
-      Place place, String fault, String help, K8sObject object, Reporter reporter) {
+      Place place, String problem, String help, K8sObject object, Reporter reporter) {
     reporter
-        .at(place, "%s: %s".formatted(object.displayName(), fault))
+        .at(place, "%s: %s".formatted(object.displayName(), problem))
         .consequence("the API server rejects the object")
         .affectsKafka()
         .help(help);

@@ -66,7 +66,7 @@ public record BrokerAddress(
   private static final Pattern WAIT = Pattern.compile("\\b(?:nc|ncat|netcat)"
       + "(?: -[A-Za-z]{1,5}(?: ?[0-9]{1,4})?){1,5} ([a-z0-9][a-z0-9.-]{0,252}) ([0-9]{2,5})\\b");
 
-  private static final Pattern ANY =
+  private static final Pattern ANY_HOST_PORT =
       Pattern.compile("(?<![A-Za-z0-9._-])([a-z0-9][a-z0-9.-]*):([0-9]{2,5})(?![0-9])");
 
   private static final Set<String> TRIGGERS = Set.of("kafka", "apache-kafka");
@@ -183,7 +183,7 @@ public record BrokerAddress(
         for (YamlScalar scalar : container.node().scalarsAt(field)) {
           String[] lines = scalar.text().split("\n", -1);
           for (int i = 0; i < lines.length; i++) {
-            Matcher matcher = ANY.matcher(lines[i]);
+            Matcher matcher = ANY_HOST_PORT.matcher(lines[i]);
             while (matcher.find()) {
               int port = Ports.parsePort(matcher.group(2));
               found.add(
@@ -197,14 +197,14 @@ public record BrokerAddress(
   }
 
   private static void collectFromConfigMap(
-      K8sObject configMap, Reference reference, boolean isByFile, List<BrokerAddress> found) {
+      K8sObject configMap, Reference reference, boolean isByFile, List<BrokerAddress> result) {
     for (YamlMap.Entry entry : configMap.node().entriesAt("data")) {
       if (entry.value() instanceof YamlScalar value
           && reference.key().orElse(entry.name()).equals(entry.name())) {
         if (value.text().indexOf('\n') < 0) {
-          collectAddresses(entry.name() + "=", value, Use.CONFIG_MAP, found);
+          collectAddresses(entry.name() + "=", value, Use.CONFIG_MAP, result);
         } else if (isByFile) {
-          collectAddresses("", value, Use.CONFIG_MAP, found);
+          collectAddresses("", value, Use.CONFIG_MAP, result);
         }
       }
     }
@@ -215,25 +215,27 @@ public record BrokerAddress(
    * templates.
    */
   private static void collectAddresses(
-      String before, YamlScalar node, Use use, List<BrokerAddress> found) {
+      String keyPrefix, YamlScalar node, Use use, List<BrokerAddress> result) {
     String[] lines = node.text().split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
-      String line = i == 0 ? before + lines[i] : lines[i];
+      String line = i == 0 ? keyPrefix + lines[i] : lines[i];
       if (line.indexOf('$') < 0 && !line.contains("{{") && !line.stripLeading().startsWith("#")) {
         Matcher wait = WAIT.matcher(line);
-        while (use == Use.DIRECT && found.size() < MAX_ADDRESSES && wait.find()) {
+        while (use == Use.DIRECT && result.size() < MAX_ADDRESSES && wait.find()) {
           int port = Ports.parsePort(wait.group(2));
-          found.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1, ""));
+          result.add(new BrokerAddress("", wait.group(1), port, Use.WAIT, node, i + 1, ""));
         }
         Matcher key = KEY.matcher(line);
         while (line.indexOf(':') >= 0 && key.find()) {
-          String literal =
-              isLiteral(before, node, line, key) ? line.substring(key.start(1)).strip() : "";
+          String literal = isLiteral(keyPrefix, node, line, key)
+              ? line.substring(key.start(1)).strip()
+              : "";
           Matcher address = ADDRESS.matcher(line).region(key.end(), line.length());
-          while (found.size() < MAX_ADDRESSES && address.lookingAt()) {
+          while (result.size() < MAX_ADDRESSES && address.lookingAt()) {
             int port = Ports.parsePort(address.group(3));
             String scheme = address.group(1) == null ? "" : address.group(1);
-            found.add(new BrokerAddress(scheme, address.group(2), port, use, node, i + 1, literal));
+            result.add(
+                new BrokerAddress(scheme, address.group(2), port, use, node, i + 1, literal));
             address.region(address.end(), line.length());
           }
         }
@@ -245,12 +247,12 @@ public record BrokerAddress(
    * Returns whether the value that follows a key reaches the client unchanged. This is the case for
    * a whole environment variable or argument, and for a value in a properties file.
    */
-  private static boolean isLiteral(String before, YamlScalar node, String line, Matcher key) {
+  private static boolean isLiteral(String keyPrefix, YamlScalar node, String line, Matcher key) {
     if (node.pointer().endsWith(".properties")) {
       return line.substring(0, key.start()).matches("\\s*[\\w.-]*");
     }
     boolean isOneLine = node.text().strip().indexOf('\n') < 0;
-    boolean isWhole = !before.isEmpty() && key.start(1) == before.length();
+    boolean isWhole = !keyPrefix.isEmpty() && key.start(1) == keyPrefix.length();
     return isOneLine && (isWhole || node.text().matches("--[\\w.-]++=\\S++"));
   }
 

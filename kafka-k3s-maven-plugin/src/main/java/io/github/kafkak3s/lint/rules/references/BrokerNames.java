@@ -29,10 +29,10 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
   /** The default namespace of KEDA's operator, which connects to the brokers. */
   static final String KEDA_NAMESPACE = "keda";
 
-  private record Fault(Severity severity, String what, String help) {}
+  private record Problem(Severity severity, String description, String help) {}
 
   /** A syntax error in a bootstrap servers value that Kafka's clients reject. */
-  private enum Misspelling {
+  private enum SyntaxError {
     QUOTES("[\"'].*", "quotes", "remove the quotes: only a shell would strip them"),
     COMMENT(".*\\s#.*", "a comment", "move the comment to a line of its own"),
     SEPARATOR(
@@ -45,7 +45,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     private final String what;
     private final String help;
 
-    Misspelling(String pattern, String what, String help) {
+    SyntaxError(String pattern, String what, String help) {
       this.pattern = Pattern.compile(pattern);
       this.what = what;
       this.help = help;
@@ -60,7 +60,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
       if (bundle.nodesOf(client).isEmpty() && client.podSpec().at("dnsConfig") == null) {
         List<BrokerAddress> addresses = BrokerAddress.of(bundle, client);
         checkSchemaRegistry(client, reporter);
-        addresses.forEach(address -> checkSpelling(client, address, reporter));
+        addresses.forEach(address -> checkSyntax(client, address, reporter));
         check(
             client.object(),
             host -> bundle.dns().resolve(host, client),
@@ -83,8 +83,8 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
    * Reports a bootstrap servers value that Kafka's clients cannot parse. The finding is only a
    * warning, because the application may clean up the value before using it.
    */
-  private void checkSpelling(Workload client, BrokerAddress address, Reporter reporter) {
-    Stream.of(Misspelling.values())
+  private void checkSyntax(Workload client, BrokerAddress address, Reporter reporter) {
+    Stream.of(SyntaxError.values())
         .filter(each ->
             each.pattern.matcher(address.literal()).matches() && isBrokerPort(address.port()))
         .findFirst()
@@ -140,7 +140,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
           default -> false;
         });
     for (List<BrokerAddress> list : BrokerAddress.groupBySourceLocation(addresses)) {
-      List<Fault> faults = list.stream()
+      List<Problem> faults = list.stream()
           .flatMap(address ->
               findAddressProblem(client, dns.apply(address.host()), isAlone, address.port())
                   .stream())
@@ -157,7 +157,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
                 first.place(),
                 "%s connects to the brokers at %s, but %s"
                     .formatted(
-                        client.displayName(), first.displayName(), faults.get(0).what()))
+                        client.displayName(), first.displayName(), faults.get(0).description()))
             .severity(faults.get(0).severity())
             .consequence("it cannot connect to Kafka")
             .affectsKafka()
@@ -167,11 +167,11 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     }
   }
 
-  private Optional<Fault> findAddressProblem(
+  private Optional<Problem> findAddressProblem(
       K8sObject client, ResolvedHost host, boolean isAlone, int port) {
     if (host.kind() == ResolvedHost.Kind.LOOPBACK) {
       return isAlone && isBrokerPort(port)
-          ? Optional.of(new Fault(
+          ? Optional.of(new Problem(
               ERROR,
               client.is("ScaledObject")
                   ? "KEDA's operator connects, and no broker runs in its pod"
@@ -188,7 +188,7 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
             ? Optional.of(wrongNamespaceProblem(client, host))
             : findMissingServiceProblem(host, port);
       case BARE_POD ->
-        Optional.of(new Fault(
+        Optional.of(new Problem(
             ERROR,
             "this is the name of a pod, which does not resolve",
             "use the Service of the brokers, or <pod>.<headless service>"));
@@ -197,13 +197,13 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
     };
   }
 
-  private Fault wrongNamespaceProblem(K8sObject client, ResolvedHost host) {
+  private Problem wrongNamespaceProblem(K8sObject client, ResolvedHost host) {
     boolean isShort =
         host.namespace().equals(client.is("ScaledObject") ? KEDA_NAMESPACE : client.namespace());
     String own = host.pod()
         .map(PodIdentity::namespace)
         .orElseGet(() -> host.service().orElseThrow().object().namespace());
-    return new Fault(
+    return new Problem(
         isShort && !client.is("ScaledObject") ? ERROR : WARNING,
         client.is("ScaledObject") && isShort
             ? "KEDA resolves the Service in its own namespace, and it is in " + own
@@ -217,11 +217,11 @@ record BrokerNames(ManifestModel bundle, boolean mayHaveMoreServices) {
                 own));
   }
 
-  private Optional<Fault> findMissingServiceProblem(ResolvedHost host, int port) {
+  private Optional<Problem> findMissingServiceProblem(ResolvedHost host, int port) {
     boolean isHere = host.host().indexOf('.') < 0
         || bundle.firstNodes().stream().anyMatch(node -> node.namespace().equals(host.namespace()));
     return isHere && isBrokerPort(port)
-        ? Optional.of(new Fault(
+        ? Optional.of(new Problem(
             WARNING,
             "the bundle has no Service " + host.host().split("\\.")[0],
             "correct the name, or make sure that the Service exists outside the bundle"))

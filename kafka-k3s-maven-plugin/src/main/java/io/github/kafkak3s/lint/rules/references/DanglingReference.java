@@ -35,7 +35,7 @@ public final class DanglingReference implements LintRule {
    * Kinds that are often created outside the bundle: by hand, by an operator or from another
    * directory.
    */
-  private static final Set<String> MAY_LIVE_OUTSIDE = Set.of(
+  private static final Set<String> EXTERNALLY_CREATED_KINDS = Set.of(
       "ConfigMap",
       "PersistentVolumeClaim",
       "PriorityClass",
@@ -108,13 +108,16 @@ public final class DanglingReference implements LintRule {
           && new StorageClass(reference.name(), Optional.empty()).isLikelyPreinstalled();
       boolean isMisspelt = isMisspelt(reference, bundle);
       boolean mayLiveOutside =
-          MAY_LIVE_OUTSIDE.contains(reference.kind()) && (!isMisspelt || isOfCluster);
+          EXTERNALLY_CREATED_KINDS.contains(reference.kind()) && (!isMisspelt || isOfCluster);
       reporter
           .at(
               reference.place(),
               "%s of %s refers to the %s %s, which is not in the bundle"
                   .formatted(
-                      reference.by(), workload.displayName(), reference.kind(), reference.name()))
+                      reference.referrer(),
+                      workload.displayName(),
+                      reference.kind(),
+                      reference.name()))
           .severity(
               isOfCluster && !isMisspelt
                   ? Severity.INFO
@@ -136,7 +139,7 @@ public final class DanglingReference implements LintRule {
               .at(
                   reference.place(),
                   "%s of %s refers to the Secret %s, which the API server rejects"
-                      .formatted(reference.by(), workload.displayName(), reference.name()))
+                      .formatted(reference.referrer(), workload.displayName(), reference.name()))
               .consequence(describeConsequence(reference))
               .help("correct the Secret, and apply it before the pods")
               .related(fault.keyPlace(), "not base64")
@@ -147,7 +150,7 @@ public final class DanglingReference implements LintRule {
               reference.place(),
               "%s of %s refers to the key %s, which the ConfigMap %s does not have"
                   .formatted(
-                      reference.by(),
+                      reference.referrer(),
                       workload.displayName(),
                       reference.key().get(),
                       reference.name()))
@@ -195,7 +198,7 @@ public final class DanglingReference implements LintRule {
 
   private static boolean lacksReferencedKey(K8sObject configMap, Reference reference) {
     return reference.key().isPresent()
-        && !configMap.isFilledInCluster()
+        && !configMap.isPopulatedByController()
         && !containsKey(configMap, "data", reference.key().get())
         && !containsKey(configMap, "binaryData", reference.key().get());
   }

@@ -86,7 +86,7 @@ public final class DuplicateListKey implements LintRule {
    * @param keys the names of the fields that form the merge key, separated by spaces
    */
   private static void check(
-      String what, List<YamlNode> items, String keys, Effect effect, Reporter reporter) {
+      String description, List<YamlNode> items, String keys, Effect effect, Reporter reporter) {
     if (items.size() < 2) {
       return;
     }
@@ -97,7 +97,7 @@ public final class DuplicateListKey implements LintRule {
       YamlNode other = key.isBlank() ? null : first.putIfAbsent(key, item);
       if (other != null) {
         Reporter.FindingBuilder report = reporter
-            .at(item.place(), "the %s %s is defined twice".formatted(what, key))
+            .at(item.place(), "the %s %s is defined twice".formatted(description, key))
             .consequence(effect.consequence)
             .affectsKafka()
             .help((item.at("image") != null ? "rename or " : "") + "remove one of them")

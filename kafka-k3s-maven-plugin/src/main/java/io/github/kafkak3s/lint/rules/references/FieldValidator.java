@@ -9,8 +9,8 @@ import io.github.kafkak3s.core.kubernetes.ApiGroups;
 import io.github.kafkak3s.core.kubernetes.FieldConflict;
 import io.github.kafkak3s.core.kubernetes.FieldSyntax;
 import io.github.kafkak3s.core.kubernetes.FieldValues;
-import io.github.kafkak3s.core.kubernetes.FieldValues.Demand;
-import io.github.kafkak3s.core.kubernetes.FieldValues.Demands;
+import io.github.kafkak3s.core.kubernetes.FieldValues.FieldConstraint;
+import io.github.kafkak3s.core.kubernetes.FieldValues.TypeConstraints;
 import io.github.kafkak3s.core.kubernetes.Names;
 import io.github.kafkak3s.core.yaml.YamlList;
 import io.github.kafkak3s.core.yaml.YamlMap;
@@ -24,21 +24,21 @@ import java.util.Optional;
  * Validates the field values of an object against the API server's constraints.
  *
  * @param object the object to validate
- * @param syntax the callback for strings that have invalid syntax
- * @param faults the callback for all other errors
+ * @param syntaxErrors the callback for strings that have invalid syntax
+ * @param errors the callback for all other errors
  */
-record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
+record FieldValidator(K8sObject object, SyntaxErrorHandler syntaxErrors, ErrorHandler errors) {
   /** Receives strings that have invalid syntax. */
-  interface SyntaxFaults {
-    void add(YamlNode node, String fault);
+  interface SyntaxErrorHandler {
+    void add(YamlNode node, String message);
   }
 
   /**
    * Receives validation errors other than syntax errors. The help text is empty if there is no
    * suggestion.
    */
-  interface Faults {
-    void add(Place place, String fault, String help);
+  interface ErrorHandler {
+    void add(Place place, String message, String help);
   }
 
   /**
@@ -53,7 +53,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
       if (value.node() instanceof YamlMap map && !map.pointer().startsWith("/status")) {
         check(value, map, FieldValues.of(value.type()));
       } else if (value.isEmptyItem() && FieldValues.of(value.type()).requiresAnyField()) {
-        faults.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
+        errors.add(value.place(), value.path() + " is empty", "remove the dash, or add the fields");
       }
     }
     if (ApiGroups.isBuiltIn(object.group())) {
@@ -61,39 +61,42 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
     }
   }
 
-  private void check(TypedValue value, YamlMap map, Demands demands) {
-    for (Demand demand : demands.fields()) {
+  private void check(TypedValue value, YamlMap map, TypeConstraints demands) {
+    for (FieldConstraint demand : demands.fields()) {
       YamlNode field = map.at(demand.field());
       if (!isAbsent(field)) {
         checkValue(field, demand);
       } else if (demand.isRequired()) {
-        faults.add(
+        errors.add(
             value.place(), "%s has no %s".formatted(describePath(value), demand.field()), "");
       }
     }
     for (FieldConflict conflict : demands.conflicts()) {
-      conflict.check(map, value.place(), (place, fault) -> faults.add(place, fault, ""));
+      conflict.check(map, value.place(), (place, fault) -> errors.add(place, fault, ""));
     }
-    long count = demands.one().stream().filter(each -> isSet(map, each)).count();
-    if (!demands.one().isEmpty() && count != 1) {
-      faults.add(
+    long count =
+        demands.exactlyOneOf().stream().filter(each -> isSet(map, each)).count();
+    if (!demands.exactlyOneOf().isEmpty() && count != 1) {
+      errors.add(
           value.place(),
           "%s must have one of %s, not %s"
               .formatted(
                   describePath(value),
-                  String.join(", ", demands.one()),
+                  String.join(", ", demands.exactlyOneOf()),
                   count == 0 ? "none" : count),
           "");
     }
-    if (!demands.some().isEmpty() && demands.some().stream().noneMatch(each -> isSet(map, each))) {
-      faults.add(
+    if (!demands.atLeastOneOf().isEmpty()
+        && demands.atLeastOneOf().stream().noneMatch(each -> isSet(map, each))) {
+      errors.add(
           value.place(),
-          "%s has none of %s".formatted(describePath(value), String.join(", ", demands.some())),
+          "%s has none of %s"
+              .formatted(describePath(value), String.join(", ", demands.atLeastOneOf())),
           "");
     }
   }
 
-  private void checkValue(YamlNode node, Demand demand) {
+  private void checkValue(YamlNode node, FieldConstraint demand) {
     if (node instanceof YamlList list) {
       list.items().forEach(item -> checkValue(item, demand));
     } else if (node instanceof YamlMap map && demand.syntax().isPresent()) {
@@ -102,7 +105,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
       demand.syntax().ifPresent(each -> checkSyntax(scalar, each));
       Optional<String> fault = demand.validationError(scalar.text());
       if (fault.isPresent()) {
-        faults.add(
+        errors.add(
             scalar.place(),
             "%s: %s %s"
                 .formatted(
@@ -117,7 +120,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
       Optional<String> fault =
           values.appliesToMap() ? Names.checkLabelKey(entry.name()) : Optional.empty();
       if (fault.isPresent()) {
-        syntax.add(
+        syntaxErrors.add(
             entry.value(), "under the key %s, which is %s".formatted(entry.name(), fault.get()));
       }
       if (entry.value() instanceof YamlScalar scalar) {
@@ -128,7 +131,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
 
   private void checkSyntax(YamlScalar scalar, FieldSyntax expected) {
     if (!scalar.isNull() && !ManifestValues.isVariable(scalar)) {
-      expected.validationError(scalar.text()).ifPresent(fault -> syntax.add(scalar, fault));
+      expected.validationError(scalar.text()).ifPresent(fault -> syntaxErrors.add(scalar, fault));
     }
   }
 
@@ -140,7 +143,7 @@ record FieldValidator(K8sObject object, SyntaxFaults syntax, Faults faults) {
     YamlNode name = object.node().at("metadata", "name");
     if (isAbsent(name)) {
       if (isAbsent(object.node().at("metadata", "generateName"))) {
-        faults.add(object.place(), "metadata has no name", "");
+        errors.add(object.place(), "metadata has no name", "");
       }
     } else if (name instanceof YamlScalar scalar) {
       switch (object.kind()) {

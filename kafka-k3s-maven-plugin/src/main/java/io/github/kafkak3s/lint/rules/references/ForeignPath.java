@@ -17,11 +17,11 @@ import java.util.Map;
 /** Reports misspelled Kafka tools, and paths that exist only in a different Kafka image. */
 record ForeignPath(Container container, Reporter reporter) {
   /** Maps a path prefix to the image that contains it. */
-  private static final Map<String, KafkaImage> OWNERS = new LinkedHashMap<>();
+  private static final Map<String, KafkaImage> IMAGE_BY_PATH_PREFIX = new LinkedHashMap<>();
 
   static {
     for (KafkaImage image : KafkaImage.all()) {
-      image.ownPaths().forEach(path -> OWNERS.putIfAbsent(path, image));
+      image.ownPaths().forEach(path -> IMAGE_BY_PATH_PREFIX.putIfAbsent(path, image));
     }
   }
 
@@ -32,7 +32,7 @@ record ForeignPath(Container container, Reporter reporter) {
   void check() {
     UnknownTool.of(container).ifPresent(this::report);
     for (YamlScalar word : container.commandLine()) {
-      for (Map.Entry<String, KafkaImage> each : OWNERS.entrySet()) {
+      for (Map.Entry<String, KafkaImage> each : IMAGE_BY_PATH_PREFIX.entrySet()) {
         int at = indexOfPathPrefix(word.text(), each.getKey());
         if (at >= 0) {
           report(each, extractPathAt(word.text(), at), word.place());
@@ -57,8 +57,8 @@ record ForeignPath(Container container, Reporter reporter) {
         UnknownTool.of(container, script, commands).ifPresent(this::report);
         for (Command command : commands) {
           String path = command.words().get(0).text().valueIfKnown().orElse("");
-          for (Map.Entry<String, KafkaImage> each : OWNERS.entrySet()) {
-            if (command.certain() && path.startsWith(each.getKey())) {
+          for (Map.Entry<String, KafkaImage> each : IMAGE_BY_PATH_PREFIX.entrySet()) {
+            if (command.alwaysRuns() && path.startsWith(each.getKey())) {
               report(each, path, command.place());
             }
           }

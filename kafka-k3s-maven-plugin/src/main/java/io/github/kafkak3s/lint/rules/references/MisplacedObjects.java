@@ -50,7 +50,7 @@ final class MisplacedObjects {
       boolean isNeeded = namespaces.contains(object.namespace())
           || namespaces.contains("")
           || object.namespace().isEmpty() && !namespaces.isEmpty();
-      if (!isNeeded && !object.isCopiedInCluster()) {
+      if (!isNeeded && !object.isReplicatedByController()) {
         misplaced.putIfAbsent(key, object);
       }
     }

@@ -18,7 +18,7 @@ record MissingAgent(KafkaNode node, Reporter reporter) {
       "KAFKA_HEAP_OPTS",
       "KAFKA_JVM_PERFORMANCE_OPTS",
       "JAVA_TOOL_OPTIONS");
-  private static final Pattern PUBLIC = Pattern.compile("(docker\\.io/)?[a-z]+/[^/]+$");
+  private static final Pattern DOCKER_HUB_IMAGE = Pattern.compile("(docker\\.io/)?[a-z]+/[^/]+$");
   private static final String AGENT = "-javaagent:";
 
   void check() {
@@ -49,7 +49,7 @@ record MissingAgent(KafkaNode node, Reporter reporter) {
    */
   private boolean isAbsent(String path) {
     return !node.image().mayContainJar(path)
-        && PUBLIC.matcher(node.container().image().text()).lookingAt()
+        && DOCKER_HUB_IMAGE.matcher(node.container().image().text()).lookingAt()
         && !MissingPath.mayBeProvided(node, path);
   }
 }

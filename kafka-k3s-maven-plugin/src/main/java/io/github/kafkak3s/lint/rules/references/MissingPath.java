@@ -30,7 +30,7 @@ public final class MissingPath implements LintRule {
       /bin/ /sbin/ /lib /dev/ /proc/ /sys/ /home/ /root/ /var/ /mnt/ /bitnami/ /docker-entrypoint \
       """.split(" "));
 
-  private static final Set<String> WRITES_NOTHING = Set.of("""
+  private static final Set<String> HARMLESS_PROGRAMS = Set.of("""
       chmod chown kafka-server-start kafka-server-start.sh kafka-storage kafka-storage.sh mkdir rm \
       sleep \
       """.split(" "));
@@ -59,10 +59,12 @@ public final class MissingPath implements LintRule {
         if (program.isPresent()) {
           checkFileExists(node, program.get().text(), program.get().place(), reporter);
         }
-        for (String path : node.format().unwritten()) {
+        for (String path : node.format().filesWrittenLater()) {
           reportWrittenTooLate(node, path, reporter);
         }
-        node.format().missing().ifPresent(path -> reportMissingFormatConfig(node, path, reporter));
+        node.format()
+            .missingConfigFile()
+            .ifPresent(path -> reportMissingFormatConfig(node, path, reporter));
         for (YamlScalar word : node.container().commandLine()) {
           if (isPath(word.text())) {
             checkMountedFile(node, word.text(), word.place(), reporter);
@@ -220,13 +222,14 @@ public final class MissingPath implements LintRule {
         continue;
       }
       for (ScriptRun run : container.runs()) {
-        boolean isWritten = !run.isUnderstood() || run.files().containsKey(path);
+        boolean isWritten = !run.isFullyAnalyzed() || run.files().containsKey(path);
         for (ScriptRun.Start start : run.starts()) {
           isWritten |= start.files().containsKey(path);
         }
         for (Command command : run.commands()) {
-          isWritten |= !WRITES_NOTHING.contains(command.program().valueIfKnown().orElse(""))
-              && !ENTRYPOINTS.contains(command.words().get(0).text().raw());
+          isWritten |=
+              !HARMLESS_PROGRAMS.contains(command.program().valueIfKnown().orElse(""))
+                  && !ENTRYPOINTS.contains(command.words().get(0).text().raw());
         }
         if (isWritten) {
           return true;
@@ -289,8 +292,8 @@ public final class MissingPath implements LintRule {
     // Kafka's config file is not among them.
     boolean isOfCopies = mount.readOnly()
         && node.start().configPath().equals(Optional.of(path))
-        && node.started().propertiesFileText().isEmpty()
-        && !node.started().files().mayHold(path);
+        && node.resolvedPod().propertiesFileText().isEmpty()
+        && !node.resolvedPod().files().mayHold(path);
     return (isOfKeys || isOfCopies) && mount.subPath().isEmpty() && hasFiles(node, mount);
   }
 

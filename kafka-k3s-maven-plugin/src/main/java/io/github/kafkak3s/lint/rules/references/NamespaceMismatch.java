@@ -17,7 +17,7 @@ import java.util.Set;
  * a namespace are ignored.
  */
 public final class NamespaceMismatch implements LintRule {
-  private static final Set<String> SELECTING =
+  private static final Set<String> KINDS_WITH_SELECTOR =
       Set.of("Service", "PodDisruptionBudget", "NetworkPolicy");
 
   @Override
@@ -99,7 +99,7 @@ public final class NamespaceMismatch implements LintRule {
       }
     }
     for (K8sObject object : bundle.set().objects()) {
-      if (SELECTING.contains(object.kind())) {
+      if (KINDS_WITH_SELECTOR.contains(object.kind())) {
         Selector selector = selectorOf(object);
         if (!selector.isEmpty()
             && workload.isSelectedBy(selector)

@@ -46,8 +46,8 @@ public final class NotAManifest implements LintRule {
   }
 
   /** Returns whether a document is a Helm values file or Chart.yaml, judging by its file name. */
-  static boolean isHelmChartFile(YamlNode stray) {
-    String file = stray.file().substring(stray.file().lastIndexOf('/') + 1);
+  static boolean isHelmChartFile(YamlNode document) {
+    String file = document.file().substring(document.file().lastIndexOf('/') + 1);
     return file.startsWith("values") || file.endsWith("values.yaml") || file.equals("Chart.yaml");
   }
 }

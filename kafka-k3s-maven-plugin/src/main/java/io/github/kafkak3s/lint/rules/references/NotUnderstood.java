@@ -22,11 +22,12 @@ import java.util.Set;
 /** KK1015: reports each part of the bundle that the rules cannot check. */
 public final class NotUnderstood implements LintRule {
   /** Argo CD kinds that only refer to other manifests. */
-  private static final Set<String> POINTING = Set.of("Application", "ApplicationSet", "AppProject");
+  private static final Set<String> ARGO_CD_REFERENCE_KINDS =
+      Set.of("Application", "ApplicationSet", "AppProject");
 
   private static final String KAFKA = "kafka";
   private static final String RENDER = "run lint on the output of kubectl kustomize";
-  private static final Set<String> FLUX_POINTING =
+  private static final Set<String> FLUX_REFERENCE_KINDS =
       Set.of("kustomize.toolkit.fluxcd.io", "source.toolkit.fluxcd.io");
 
   /**
@@ -103,7 +104,7 @@ public final class NotUnderstood implements LintRule {
   private static Set<Place> reportUncheckedBrokers(ManifestModel bundle, Reporter reporter) {
     Set<Place> reported = new HashSet<>();
     for (Workload workload : bundle.kafkaWorkloads()) {
-      Unresolved change = bundle.set().kustomized().unfollowed().get(workload.object());
+      Unresolved change = bundle.set().kustomized().unresolvedChanges().get(workload.object());
       if (change != null && reported.add(change.place())) {
         report(
             change,
@@ -128,9 +129,11 @@ public final class NotUnderstood implements LintRule {
   }
 
   private static void report(
-      Unresolved unknown, String what, String consequence, Reporter reporter) {
+      Unresolved unknown, String description, String consequence, Reporter reporter) {
     reporter
-        .at(unknown.place(), "%s: lint cannot follow %s".formatted(what, unknown.what()))
+        .at(
+            unknown.place(),
+            "%s: lint cannot follow %s".formatted(description, unknown.description()))
         .severity(Severity.WARNING)
         .consequence(consequence)
         .help(RENDER);
@@ -142,7 +145,7 @@ public final class NotUnderstood implements LintRule {
 
   private static void report(Unresolved unknown, Reporter reporter) {
     Reporter.FindingBuilder report = reporter
-        .at(unknown.place(), "lint cannot follow " + unknown.what())
+        .at(unknown.place(), "lint cannot follow " + unknown.description())
         .consequence("rules that depend on it report nothing");
     if (FileNames.isKustomization(unknown.place().file())) {
       report.help(RENDER);
@@ -153,7 +156,7 @@ public final class NotUnderstood implements LintRule {
     String group = object.group();
     return !ApiGroups.isBuiltIn(group)
         && !ApiGroups.makesNoPods(group)
-        && !FLUX_POINTING.contains(group)
-        && !POINTING.contains(object.kind());
+        && !FLUX_REFERENCE_KINDS.contains(group)
+        && !ARGO_CD_REFERENCE_KINDS.contains(object.kind());
   }
 }

@@ -25,11 +25,15 @@ final class ObjectSources {
         for (YamlScalar scalar : object.node().scalarsAt()) {
           texts.add(scalar.text());
         }
-      } else if (object.isCopiedInCluster()) {
+      } else if (object.isReplicatedByController()) {
         texts.add(object.name());
       }
     }
-    bundle.set().kustomized().unknown().forEach(generated -> texts.add(generated.name()));
+    bundle
+        .set()
+        .kustomized()
+        .objectsWithUnknownKeys()
+        .forEach(generated -> texts.add(generated.name()));
     return texts;
   }
 

@@ -14,7 +14,7 @@ final class PlainClient {
       Set.of("provectuslabs/kafka-ui", "kafbat/kafka-ui", "danielqsj/kafka-exporter");
 
   /** Keywords that indicate a security setting or a config file. */
-  private static final List<String> SECURING =
+  private static final List<String> SECURITY_KEYWORDS =
       List.of("security", "sasl", "ssl", "tls", "properties", "config", "java");
 
   private PlainClient() {}
@@ -43,6 +43,6 @@ final class PlainClient {
 
   private static boolean mentionsSecuritySetting(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
-    return SECURING.stream().anyMatch(lower::contains);
+    return SECURITY_KEYWORDS.stream().anyMatch(lower::contains);
   }
 }

@@ -319,7 +319,7 @@ public final class PortMismatch implements LintRule {
 
   private static Reporter.FindingBuilder report(
       Place place,
-      String who,
+      String subject,
       String target,
       Workload workload,
       String consequence,
@@ -328,7 +328,7 @@ public final class PortMismatch implements LintRule {
         .at(
             place,
             "%s uses the port %s, which no container of %s opens"
-                .formatted(who, target, workload.displayName()))
+                .formatted(subject, target, workload.displayName()))
         .consequence(consequence)
         .help("use a port of the container")
         .related(workload.podSpecPlace(), "the pods");

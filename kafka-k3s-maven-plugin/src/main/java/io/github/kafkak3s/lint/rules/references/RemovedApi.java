@@ -21,7 +21,7 @@ public final class RemovedApi implements LintRule {
     int served = target.orElse(ApiVersions.OLDEST_MINOR);
     for (K8sObject object : bundle.set().objects()) {
       String version = object.node().textAt("apiVersion");
-      Optional<ApiVersions.Removed> removed =
+      Optional<ApiVersions.Removal> removed =
           ApiVersions.findRemoval(version, object.kind(), served);
       if (removed.isPresent()) {
         reporter
@@ -44,7 +44,7 @@ public final class RemovedApi implements LintRule {
   }
 
   private static void checkKindIsServed(K8sObject object, String version, Reporter reporter) {
-    Optional<ApiKinds.Served> served = ApiKinds.suggest(object.group(), object.kind());
+    Optional<ApiKinds.VersionedKind> served = ApiKinds.suggest(object.group(), object.kind());
     if (served.isPresent()) {
       boolean isKind = served.get().kind().equals(object.kind());
       reporter
@@ -64,7 +64,7 @@ public final class RemovedApi implements LintRule {
   }
 
   private static void checkUnsupportedFields(K8sObject object, int minor, Reporter reporter) {
-    for (ApiVersions.Added field : ApiVersions.ignoredFields(object.kind(), minor)) {
+    for (ApiVersions.GatedField field : ApiVersions.ignoredFields(object.kind(), minor)) {
       String[] path = field.field().split("\\.");
       if (object.node().at(path) != null) {
         reporter

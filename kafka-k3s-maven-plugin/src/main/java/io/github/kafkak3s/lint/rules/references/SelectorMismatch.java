@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 
 /** KK1006: reports a selector that matches no pods or the wrong pods. */
 public final class SelectorMismatch implements LintRule {
-  private static final Set<String> SELECTING =
+  private static final Set<String> KINDS_WITH_SELECTOR =
       Set.of("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet");
 
   /** Maps each kind to the consequence of a selector that matches no pod. */
-  private static final Map<String, String> UNSELECTED = Map.of(
+  private static final Map<String, String> NO_MATCH_CONSEQUENCES = Map.of(
       "Service",
       "the Service has no endpoints, and connections fail",
       "PodDisruptionBudget",
@@ -54,7 +54,7 @@ public final class SelectorMismatch implements LintRule {
   }
 
   private static void checkWorkloadSelector(Workload workload, Reporter reporter) {
-    if (!SELECTING.contains(workload.object().kind())) {
+    if (!KINDS_WITH_SELECTOR.contains(workload.object().kind())) {
       return;
     }
     Selector selector = Selector.of(workload.object().node().at("spec", "selector"));
@@ -89,7 +89,7 @@ public final class SelectorMismatch implements LintRule {
               object.keyPlaceOf("spec", object.is("NetworkPolicy") ? "podSelector" : "selector"),
               "%s selects %s, which no pod of the bundle has"
                   .formatted(object.displayName(), formatLabels(selector)))
-          .consequence(UNSELECTED.get(object.kind()))
+          .consequence(NO_MATCH_CONSEQUENCES.get(object.kind()))
           .help("select by labels of the pods: " + formatLabels(workload.podLabels()))
           .related(workload.template().place(), "the pods of " + workload.displayName());
       if (!object.is("Service")) {
@@ -146,11 +146,11 @@ public final class SelectorMismatch implements LintRule {
   }
 
   private static boolean isNearMatchForLabel(
-      Map.Entry<String, String> label, Map<String, String> given) {
-    String value = given.get(label.getKey());
+      Map.Entry<String, String> label, Map<String, String> podLabels) {
+    String value = podLabels.get(label.getKey());
     return value != null && NearestName.isTypo(label.getValue(), value)
-        || given.containsValue(label.getValue())
-            && given.keySet().stream().anyMatch(key -> NearestName.isTypo(label.getKey(), key));
+        || podLabels.containsValue(label.getValue())
+            && podLabels.keySet().stream().anyMatch(key -> NearestName.isTypo(label.getKey(), key));
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.Set;
 /** Reports a subPath mount of a hostPath volume that is a file rather than a directory. */
 final class SubPathOfFile {
   /** The hostPath types that are not directories (Kubernetes documentation, "Volumes"). */
-  private static final Set<String> FILES =
+  private static final Set<String> NON_DIRECTORY_TYPES =
       Set.of("File", "FileOrCreate", "Socket", "CharDevice", "BlockDevice");
 
   private SubPathOfFile() {}
@@ -19,7 +19,7 @@ final class SubPathOfFile {
     }
     workload
         .volume(mount.volume())
-        .filter(volume -> FILES.contains(volume.textAt("hostPath", "type")))
+        .filter(volume -> NON_DIRECTORY_TYPES.contains(volume.textAt("hostPath", "type")))
         .ifPresent(volume -> reporter
             .at(
                 mount.place(),

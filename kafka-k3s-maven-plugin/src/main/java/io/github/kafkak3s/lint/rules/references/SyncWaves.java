@@ -123,34 +123,34 @@ record SyncWaves(ManifestModel bundle, Reporter reporter) {
             source.node().textAt("spec", field, "name"));
   }
 
-  private void check(K8sObject user, K8sObject needed) {
-    Optional<Step> early = Step.of(user);
-    Optional<Step> late = Step.of(needed);
+  private void check(K8sObject dependent, K8sObject dependency) {
+    Optional<Step> early = Step.of(dependent);
+    Optional<Step> late = Step.of(dependency);
     if (early.isEmpty()
         || late.isEmpty()
         || !early.get().isBefore(late.get())
-        || bundle.set().isShared(needed)) {
+        || bundle.set().isShared(dependency)) {
       return;
     }
     reporter
         .at(
-            needed.keyPlaceOf("metadata", "annotations", WAVE),
+            dependency.keyPlaceOf("metadata", "annotations", WAVE),
             "%s is in %s, but %s needs it earlier, in %s"
                 .formatted(
-                    needed.displayName(),
+                    dependency.displayName(),
                     late.get().displayName(),
-                    user.displayName(),
+                    dependent.displayName(),
                     early.get().displayName()))
         .severity(Severity.WARNING)
         .consequence(
             "the first sync never ends: Argo CD waits for %s to become healthy before it applies %s"
-                .formatted(user.displayName(), needed.displayName()))
+                .formatted(dependent.displayName(), dependency.displayName()))
         .help(
             early.get().phase().equals(late.get().phase())
                 ? "annotate %s with %s: \"%s\""
-                    .formatted(needed.displayName(), WAVE, early.get().wave())
+                    .formatted(dependency.displayName(), WAVE, early.get().wave())
                 : "change the annotation %s so that %s comes first"
-                    .formatted(HOOK, needed.displayName()))
-        .related(user.place(), "the object that needs it");
+                    .formatted(HOOK, dependency.displayName()))
+        .related(dependent.place(), "the object that needs it");
   }
 }

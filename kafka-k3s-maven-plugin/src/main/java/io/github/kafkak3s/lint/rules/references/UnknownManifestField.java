@@ -1,6 +1,5 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.NearestName;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields.Shape;
@@ -8,6 +7,7 @@ import io.github.kafkak3s.core.kubernetes.ApiFields.Type;
 import io.github.kafkak3s.core.yaml.YamlMap;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 

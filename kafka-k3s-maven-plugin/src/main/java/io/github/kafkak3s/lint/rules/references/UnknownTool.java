@@ -51,12 +51,12 @@ record UnknownTool(String name, String nameInImage, Place place) {
     return calls.stream().flatMap(words -> of(container, words).stream()).findFirst();
   }
 
-  private static Optional<UnknownTool> of(Container container, List<YamlScalar> words) {
-    Optional<ContainerScript> script = ContainerScript.of(container, words);
+  private static Optional<UnknownTool> of(Container container, List<YamlScalar> arguments) {
+    Optional<ContainerScript> script = ContainerScript.of(container, arguments);
     if (script.isPresent()) {
       return of(container, script.get().text(), script.get().run().commands());
     }
-    return ContainerScript.findProgram(words)
+    return ContainerScript.findProgram(arguments)
         .filter(program -> hasKnownImageAndPath(container))
         .flatMap(
             program -> of(container.image().kafkaImageFamily(), program.text(), program.place()));
@@ -69,7 +69,7 @@ record UnknownTool(String name, String nameInImage, Place place) {
     }
     KafkaImage image = container.image().kafkaImageFamily();
     return commands.stream()
-        .filter(Command::certain)
+        .filter(Command::alwaysRuns)
         .flatMap(command -> command.words().get(0).text().valueIfKnown().stream()
             .flatMap(name -> of(image, name, command.place()).stream()))
         .findFirst();

@@ -78,10 +78,10 @@ public final class UnusedObject implements LintRule {
   }
 
   private static void report(
-      YamlNode node, String name, String what, Set<String> mounted, Reporter reporter) {
+      YamlNode node, String name, String description, Set<String> mounted, Reporter reporter) {
     if (!name.isEmpty() && !mounted.contains(name)) {
       reporter
-          .at(node.place(), "no container mounts the %s %s".formatted(what, name))
+          .at(node.place(), "no container mounts the %s %s".formatted(description, name))
           .consequence("the pod starts only when the volume is available, but does not use it")
           .help("mount it, or remove it");
     }
@@ -99,15 +99,15 @@ public final class UnusedObject implements LintRule {
    * Collects the tokens of all strings outside {@code metadata}, since any of them may name an
    * object.
    */
-  private static void collectNameTokens(YamlNode node, Set<String> words) {
+  private static void collectNameTokens(YamlNode node, Set<String> tokens) {
     if (node instanceof YamlMap map) {
       map.entries().stream()
           .filter(entry -> !entry.name().equals("metadata"))
-          .forEach(entry -> collectNameTokens(entry.value(), words));
+          .forEach(entry -> collectNameTokens(entry.value(), tokens));
     } else if (node instanceof YamlList list) {
-      list.items().forEach(item -> collectNameTokens(item, words));
+      list.items().forEach(item -> collectNameTokens(item, tokens));
     } else {
-      Collections.addAll(words, SEPARATOR.split(((YamlScalar) node).text()));
+      Collections.addAll(tokens, SEPARATOR.split(((YamlScalar) node).text()));
     }
   }
 }

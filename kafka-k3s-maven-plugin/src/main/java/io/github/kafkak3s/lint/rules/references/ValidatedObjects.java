@@ -25,7 +25,9 @@ record ValidatedObjects(List<ValidatedObject> objects) {
 
   /** Returns the validated objects of the bundle that the reporter belongs to. */
   static List<ValidatedObject> of(Reporter reporter) {
-    return reporter.sharedAnalysis(ValidatedObjects.class, ValidatedObjects::validate).objects();
+    return reporter
+        .sharedAnalysis(ValidatedObjects.class, ValidatedObjects::validate)
+        .objects();
   }
 
   private static ValidatedObjects validate(ManifestModel bundle) {
@@ -37,7 +39,8 @@ record ValidatedObjects(List<ValidatedObject> objects) {
       new FieldValidator(
               object,
               (node, message) -> syntaxErrors.add(new SyntaxError(node, message)),
-              (place, message, help) -> constraintErrors.add(new ConstraintError(place, message, help)))
+              (place, message, help) ->
+                  constraintErrors.add(new ConstraintError(place, message, help)))
           .check(values);
       objects.add(new ValidatedObject(object, values, syntaxErrors, constraintErrors));
     }

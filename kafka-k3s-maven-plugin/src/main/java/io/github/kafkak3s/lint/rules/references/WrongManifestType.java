@@ -1,7 +1,5 @@
 package io.github.kafkak3s.lint.rules.references;
 
-import io.github.kafkak3s.lint.rules.references.ValidatedObjects.SyntaxError;
-import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.core.diagnostics.Impact;
 import io.github.kafkak3s.core.diagnostics.Texts;
 import io.github.kafkak3s.core.kubernetes.ApiFields;
@@ -9,6 +7,8 @@ import io.github.kafkak3s.core.yaml.YamlNode;
 import io.github.kafkak3s.core.yaml.YamlScalar;
 import io.github.kafkak3s.lint.LintRule;
 import io.github.kafkak3s.lint.Reporter;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.SyntaxError;
+import io.github.kafkak3s.lint.rules.references.ValidatedObjects.ValidatedObject;
 import io.github.kafkak3s.manifests.ManifestModel;
 import io.github.kafkak3s.manifests.objects.K8sObject;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class WrongManifestType implements LintRule {
   }
 
   private static Reporter.FindingBuilder report(
-      YamlNode node, String fault, K8sObject object, Reporter reporter) {
+      YamlNode node, String problem, K8sObject object, Reporter reporter) {
     String shown = node instanceof YamlScalar scalar
         ? Texts.shortenForDisplay(scalar.text()) + ": it is "
         : node.kind() + ", ";
@@ -69,7 +69,7 @@ public final class WrongManifestType implements LintRule {
                     Texts.shortenForDisplay(TypedValue.path(node)),
                     object.displayName(),
                     shown,
-                    fault))
+                    problem))
         .consequence("the API server rejects the object")
         .affectsKafka();
   }

@@ -49,7 +49,7 @@ public final class GuaranteeBroken implements LintRule {
           .severity(WARNING)
           .consequence("the guarantee may or may not hold")
           .help(
-              proof.gap().isEmpty()
+              proof.unprovableReason().isEmpty()
                   ? guarantee.domain() == Domain.NODE
                       ? "set spread: required for every pool, or declare the nodes under "
                           + "target.nodes"
@@ -73,9 +73,9 @@ public final class GuaranteeBroken implements LintRule {
   }
 
   private static String describeWhyUnprovable(Guarantee guarantee, Proof proof) {
-    return proof.gap().isEmpty()
+    return proof.unprovableReason().isEmpty()
         ? "pods may share a " + guarantee.domain().displayName()
-        : proof.gap();
+        : proof.unprovableReason();
   }
 
   private static String describeConsequence(Promise promise, Cause cause) {
@@ -86,10 +86,10 @@ public final class GuaranteeBroken implements LintRule {
     }
     return promise == Promise.WRITES
         ? "%s: an acknowledgement waits for %s of %s replicas"
-            .formatted(cause.what(), cause.minIsr(), cause.replicas())
+            .formatted(cause.description(), cause.minIsr(), cause.replicas())
         : "%s: a partition has %s"
             .formatted(
-                cause.what(),
+                cause.description(),
                 cause.replicas() == 1 ? "one replica" : cause.replicas() + " replicas");
   }
 
@@ -113,7 +113,8 @@ public final class GuaranteeBroken implements LintRule {
     if (cause.replicas() - kept < failures) {
       int needed = kept + failures;
       return "raise the replication factor of %s to %s%s"
-          .formatted(cause.what(), needed, proof.brokers() < needed ? ", on as many brokers" : "");
+          .formatted(
+              cause.description(), needed, proof.brokers() < needed ? ", on as many brokers" : "");
     }
     return guarantee.domain() == Domain.NODE
         ? "keep the brokers on different nodes: spread: required"

@@ -23,7 +23,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
       for (ReplicaCounts counts : ReplicaCounts.ofInternalTopics(broker.declared())) {
         boolean isOffsets = counts.minIsr().name().equals(ReplicaCounts.MIN_ISR);
         boolean isChecked =
-            counts.isWritten() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
+            counts.isSetExplicitly() && counts.replicas() <= brokers && (!isOffsets || hasSlack);
         if (isChecked && hasNoSpareReplica(counts)) {
           report(reporter, counts, isOffsets, cluster.brokers().size());
         }
@@ -39,7 +39,7 @@ public final class InternalTopicMinIsr implements ClusterRule {
   private static boolean hasNoSpareReplica(ReplicaCounts counts) {
     return counts.replicas() > 1
         ? counts.minInSync() >= counts.replicas()
-        : counts.minInSync() > 1 && counts.minIsr().isWritten();
+        : counts.minInSync() > 1 && counts.minIsr().isExplicit();
   }
 
   private static void report(

@@ -19,7 +19,7 @@ public final class MinIsrAboveFactor implements ClusterRule {
       // Skip a cluster of several brokers that leaves the replication factor at its default of 1,
       // because KK3503 reports that case.
       Optional<ReplicaCounts> counts = ReplicaCounts.ofTopicDefaults(broker.declared());
-      if (counts.isPresent() && (counts.get().factor().isWritten() || isOne)) {
+      if (counts.isPresent() && (counts.get().factor().isExplicit() || isOne)) {
         check(counts.get(), broker, cluster.brokers().size(), reporter);
       }
     }
@@ -27,7 +27,7 @@ public final class MinIsrAboveFactor implements ClusterRule {
 
   private static void check(
       ReplicaCounts counts, KafkaNode broker, int brokers, Reporter reporter) {
-    if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isWritten()) {
+    if (counts.minInSync() <= counts.replicas() || !counts.minIsr().isExplicit()) {
       return;
     }
     boolean isUnused =

@@ -67,8 +67,8 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
   }
 
   /** Returns whether the replication factor or the minimum ISR is set explicitly. */
-  boolean isWritten() {
-    return factor.isWritten() || minIsr.isWritten();
+  boolean isSetExplicitly() {
+    return factor.isExplicit() || minIsr.isExplicit();
   }
 
   /**
@@ -76,13 +76,13 @@ public record ReplicaCounts(String topics, NodeOption factor, NodeOption minIsr)
    * is set.
    */
   Place place() {
-    return minIsr.isWritten() || !factor.isWritten() ? minIsr.keyPlace() : factor.keyPlace();
+    return minIsr.isExplicit() || !factor.isExplicit() ? minIsr.keyPlace() : factor.keyPlace();
   }
 
   /** Formats a property and its value for a message, such as {@code min.insync.replicas is 2}. */
-  public static String describeSetting(NodeOption fact) {
-    return fact.name()
-        + (fact.isWritten() ? " is " : " (by default) is ")
-        + fact.value().orElse("?").trim();
+  public static String describeSetting(NodeOption setting) {
+    return setting.name()
+        + (setting.isExplicit() ? " is " : " (by default) is ")
+        + setting.value().orElse("?").trim();
   }
 }

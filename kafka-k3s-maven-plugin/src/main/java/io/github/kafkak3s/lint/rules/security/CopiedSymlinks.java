@@ -15,7 +15,8 @@ import java.util.Set;
  * volume are links into the hidden {@code ..data} directory.
  */
 public final class CopiedSymlinks implements TemplateRule {
-  private static final Set<String> LINKED = Set.of("secret", "configMap", "projected");
+  private static final Set<String> SYMLINKED_VOLUME_TYPES =
+      Set.of("secret", "configMap", "projected");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -39,7 +40,7 @@ public final class CopiedSymlinks implements TemplateRule {
   private static boolean isLink(KafkaNode node, Mount mount, Word source) {
     String path = source.text().valueIfKnown().orElse("");
     String below = path.substring(Math.min(path.length(), mount.path().length()));
-    return LINKED.contains(node.workload().volumeSource(mount.volume()))
+    return SYMLINKED_VOLUME_TYPES.contains(node.workload().volumeSource(mount.volume()))
         && mount.subPath().isEmpty()
         && !List.of("", "/", "/.").contains(below);
   }

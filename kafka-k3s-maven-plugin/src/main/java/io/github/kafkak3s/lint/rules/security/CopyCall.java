@@ -58,10 +58,10 @@ record CopyCall(ProgramCall call, List<String> flags, List<Word> sources, Word t
         .anyMatch(word -> baseName(word.text().toString()).equals("cp"));
   }
 
-  private boolean hasFlag(String letters, String... longs) {
+  private boolean hasFlag(String letters, String... longOptions) {
     return flags.stream()
         .anyMatch(flag -> flag.startsWith("--")
-            ? List.of(longs).contains(flag)
+            ? List.of(longOptions).contains(flag)
             : flag.chars().anyMatch(letter -> letters.indexOf(letter) >= 0));
   }
 

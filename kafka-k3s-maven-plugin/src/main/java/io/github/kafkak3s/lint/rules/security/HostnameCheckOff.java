@@ -15,7 +15,7 @@ public final class HostnameCheckOff implements NodeRule {
     boolean usesTls = node.listeners().stream().anyMatch(NodeListener::isEncrypted);
     if (usesTls) {
       node.declared().all().stream()
-          .filter(NodeOption::isWritten)
+          .filter(NodeOption::isExplicit)
           .filter(fact -> fact.name().endsWith(OPTION))
           .filter(fact -> fact.value().filter(String::isBlank).isPresent())
           .forEach(fact -> reporter

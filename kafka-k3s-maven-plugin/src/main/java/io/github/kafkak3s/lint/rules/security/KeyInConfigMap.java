@@ -43,7 +43,7 @@ public final class KeyInConfigMap implements LintRule {
     for (KafkaNode node : bundle.firstNodes()) {
       for (NodeOption fact : node.declared().all()) {
         boolean isKeys = fact.name().endsWith("ssl.keystore.location");
-        if (fact.isWritten() && (isKeys || fact.name().endsWith("ssl.truststore.location"))) {
+        if (fact.isExplicit() && (isKeys || fact.name().endsWith("ssl.truststore.location"))) {
           findSourceConfigMap(node, fact)
 
               // Skip ConfigMaps that the manifests define, because the first loop has already
@@ -62,11 +62,11 @@ public final class KeyInConfigMap implements LintRule {
     }
   }
 
-  private static void report(Reporter.FindingBuilder report, boolean isForTrust) {
+  private static void report(Reporter.FindingBuilder report, boolean isTrustStore) {
     report
-        .severity(isForTrust ? WARNING : ERROR)
+        .severity(isTrustStore ? WARNING : ERROR)
         .consequence(
-            isForTrust
+            isTrustStore
                 ? "a user with write access to ConfigMaps can change which certificates Kafka "
                     + "trusts"
                 : "a user with read access to ConfigMaps or the repository can impersonate the "
@@ -75,8 +75,9 @@ public final class KeyInConfigMap implements LintRule {
   }
 
   /** Returns the name of the ConfigMap from which the file in a property's value is mounted. */
-  private static Optional<String> findSourceConfigMap(KafkaNode node, NodeOption fact) {
-    return fact.value()
+  private static Optional<String> findSourceConfigMap(KafkaNode node, NodeOption setting) {
+    return setting
+        .value()
         .map(String::trim)
         .filter(path -> path.startsWith("/"))
         .flatMap(node::volumeAt)

@@ -33,7 +33,7 @@ public final class Lockout implements LintRule {
 
   private static void check(
       KafkaCluster cluster, KafkaNode node, boolean hasAcls, Reporter reporter) {
-    Optional<NodeOption> authorizer = node.declared().findExplicit(Authorizer.CLASS);
+    Optional<NodeOption> authorizer = node.declared().findExplicit(Authorizer.CLASS_NAME_PROPERTY);
     if (authorizer.isPresent()
         && authorizer.get().value().orElse("").trim().equals(STANDARD)
         && deniesByDefault(node)) {
@@ -54,8 +54,8 @@ public final class Lockout implements LintRule {
   private static boolean deniesByDefault(KafkaNode node) {
     return !node.isZooKeeper()
         && node.declared().lacks("principal.builder.class")
-        && (node.declared().lacks(Authorizer.EVERYONE)
-            || node.declared().flag(Authorizer.EVERYONE).equals(Optional.of(false)));
+        && (node.declared().lacks(Authorizer.ALLOW_EVERYONE_PROPERTY)
+            || node.declared().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).equals(Optional.of(false)));
   }
 
   private static void check(
@@ -94,7 +94,7 @@ public final class Lockout implements LintRule {
           .impact(peer.listener().isController() ? Impact.CANNOT_RUN : Impact.CANNOT_REPLICATE)
           .consequence(consequence)
           .help(
-              principal.equals(Optional.of(Authorizer.USER))
+              principal.equals(Optional.of(Authorizer.USER_PREFIX))
                   ? "set commonName in the certificate, which has no subject, and add"
                       + " User:CN=<commonName> to super.users"
                   : "add the principals of brokers and controllers to super.users, separated by "

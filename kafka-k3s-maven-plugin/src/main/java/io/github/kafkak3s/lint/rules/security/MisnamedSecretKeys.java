@@ -33,9 +33,9 @@ public final class MisnamedSecretKeys implements LintRule {
   }
 
   /**
-   * Returns whether the name of a Secret key suggests a PEM file. A name that ends with {@code
-   * .key} counts only if the Secret has a certificate with the same base name, or if the name
-   * starts with "tls" or "ssl".
+   * Returns whether the name of a Secret key suggests a PEM file. A name that ends with
+   * {@code .key} counts only if the Secret has a certificate with the same base name, or if the
+   * name starts with "tls" or "ssl".
    */
   private static boolean isNamedLikePem(String key, List<String> keys) {
     String name = key.toLowerCase(Locale.ROOT);
@@ -53,6 +53,6 @@ public final class MisnamedSecretKeys implements LintRule {
 
   /** Returns whether a value looks like PEM, or like base64-encoded DER (an ASN.1 sequence). */
   private static boolean isCertificate(SecretText entry) {
-    return entry.text().contains("-----BEGIN") || entry.written().startsWith("MI");
+    return entry.text().contains("-----BEGIN") || entry.rawValue().startsWith("MI");
   }
 }

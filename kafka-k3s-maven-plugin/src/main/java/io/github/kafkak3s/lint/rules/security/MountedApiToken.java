@@ -34,9 +34,9 @@ public final class MountedApiToken implements LintRule {
   }
 
   /**
-   * Returns whether the pods mount the service account token. The pod's {@code
-   * automountServiceAccountToken} overrides the service account's. Service accounts outside the
-   * bundle, except {@code default}, are assumed not to mount the token.
+   * Returns whether the pods mount the service account token. The pod's
+   * {@code automountServiceAccountToken} overrides the service account's. Service accounts outside
+   * the bundle, except {@code default}, are assumed not to mount the token.
    */
   private static boolean isMounted(ManifestSet set, Workload workload, String account) {
     String ofPod = workload.podSpec().textAt(FIELD);

@@ -97,7 +97,7 @@ public final class NoSecurityContext implements LintRule {
       if (!violation.container().isEmpty()) {
         containers.add(violation.container());
       }
-      faults.add(violation.what());
+      faults.add(violation.description());
     }
     long user = nodes.isEmpty() ? 0 : nodes.get(0).image().userId();
     String shown = workload.displayName();

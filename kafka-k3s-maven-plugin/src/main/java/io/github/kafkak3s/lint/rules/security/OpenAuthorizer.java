@@ -10,12 +10,13 @@ public final class OpenAuthorizer implements NodeRule {
   @Override
   public void check(KafkaNode node, Reporter reporter) {
     node.declared()
-        .findExplicit(Authorizer.EVERYONE)
-        .filter(fact -> node.declared().flag(Authorizer.EVERYONE).orElse(false))
+        .findExplicit(Authorizer.ALLOW_EVERYONE_PROPERTY)
+        .filter(fact -> node.declared().flag(Authorizer.ALLOW_EVERYONE_PROPERTY).orElse(false))
         .ifPresent(fact -> reporter
             .at(
                 fact.definitionPlace(),
-                Authorizer.EVERYONE + "=true allows every client on resources without an ACL")
+                Authorizer.ALLOW_EVERYONE_PROPERTY
+                    + "=true allows every client on resources without an ACL")
             .consequence(
                 "every client can use a new topic until its first ACL, which then denies all "
                     + "other clients")

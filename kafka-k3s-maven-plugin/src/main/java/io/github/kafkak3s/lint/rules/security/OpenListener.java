@@ -56,12 +56,12 @@ public final class OpenListener implements LintRule {
   private static void check(
       Optional<ExternalAccess> access,
       KafkaNode node,
-      NodeListener open,
-      NodeListener secured,
+      NodeListener plaintextListener,
+      NodeListener securedListener,
       Reporter reporter) {
     // Do not report an inter-broker listener without external access, because a NetworkPolicy
     // should keep clients away from it (see KK5005).
-    boolean isForPeers = node.isInterBrokerListener(open);
+    boolean isForPeers = node.isInterBrokerListener(plaintextListener);
     if (access.isEmpty() && isForPeers) {
       return;
     }
@@ -70,13 +70,13 @@ public final class OpenListener implements LintRule {
             node.declared().withDefaults("listeners").orElseThrow().definitionPlace(),
             "the listener %s of %s is PLAINTEXT, but the listener %s is %s"
                 .formatted(
-                    open.name(),
+                    plaintextListener.name(),
                     node.podName(),
-                    secured.name(),
-                    secured.protocol().orElseThrow()))
-        .about(open.name())
+                    securedListener.name(),
+                    securedListener.protocol().orElseThrow()))
+        .about(plaintextListener.name())
         .consequence("clients of port %s need no authentication, and bypass the listener %s"
-            .formatted(open.bind().port(), secured.name()))
+            .formatted(plaintextListener.bind().port(), securedListener.name()))
         .help("remove the listener, bind it to localhost, or use SASL_SSL or SSL for it");
     access.ifPresent(way -> report.severity(ERROR).related(way.place(), "the external access"));
   }

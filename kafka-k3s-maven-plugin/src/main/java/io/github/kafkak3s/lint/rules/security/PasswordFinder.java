@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Comments are skipped.
  */
 final class PasswordFinder {
-  private static final String WORD = "password";
+  private static final String PASSWORD_KEYWORD = "password";
   private static final String USER = "user_";
   private static final String JAAS = "loginmodule";
 
@@ -33,18 +33,18 @@ final class PasswordFinder {
   /**
    * A password found in the text.
    *
-   * @param readValueAt the password without quotes
+   * @param value the password without quotes
    * @param line the 1-based line number
    * @param text the content of that line
    */
-  record Found(String readValueAt, int line, String text) {}
+  record FoundPassword(String value, int line, String text) {}
 
   /** Returns the passwords in a text, in order of appearance. */
-  static List<Found> findPasswords(String text) {
+  static List<FoundPassword> findPasswords(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     boolean isJaas = lower.contains(JAAS);
-    List<Found> found = new ArrayList<>();
-    if (!isJaas && !lower.contains(WORD)) {
+    List<FoundPassword> found = new ArrayList<>();
+    if (!isJaas && !lower.contains(PASSWORD_KEYWORD)) {
       return found;
     }
     int number = 0;
@@ -54,8 +54,9 @@ final class PasswordFinder {
       while (option.find()) {
         String name = option.group(1).toLowerCase(Locale.ROOT);
         String value = readValueAt(line, option.end());
-        if (!value.isEmpty() && (name.endsWith(WORD) || isJaas && name.startsWith(USER))) {
-          found.add(new Found(value, number, line));
+        if (!value.isEmpty()
+            && (name.endsWith(PASSWORD_KEYWORD) || isJaas && name.startsWith(USER))) {
+          found.add(new FoundPassword(value, number, line));
         }
       }
     }

@@ -46,8 +46,8 @@ record PeerListener(KafkaNode node, NodeListener listener) {
   }
 
   /**
-   * Returns the principal as which other Kafka nodes authenticate on this listener, such as {@code
-   * User:kafka}. Returns empty if the principal depends on Kerberos, an unknown file or a
+   * Returns the principal as which other Kafka nodes authenticate on this listener, such as
+   * {@code User:kafka}. Returns empty if the principal depends on Kerberos, an unknown file or a
    * certificate outside the bundle.
    */
   Optional<String> principal(ManifestModel bundle) {
@@ -60,7 +60,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
             .flatMap(mechanism -> JaasSource.of(node, listener, mechanism.trim()))
             .flatMap(login -> login.modules(listener).stream().findFirst())
             .flatMap(Module::username)
-            .map(name -> Authorizer.USER + name)
+            .map(name -> Authorizer.USER_PREFIX + name)
         : certificatePrincipal(bundle);
   }
 
@@ -94,7 +94,7 @@ record PeerListener(KafkaNode node, NodeListener listener) {
           .filter(name -> name.chars().noneMatch(c -> "\0${<@".indexOf(c) >= 0)));
     }
     return names.size() == 1
-        ? names.iterator().next().map(name -> Authorizer.USER + name)
+        ? names.iterator().next().map(name -> Authorizer.USER_PREFIX + name)
         : Optional.empty();
   }
 

@@ -17,7 +17,7 @@ import java.util.Locale;
  * object.
  */
 public final class PlaceholderCredential implements LintRule {
-  private static final List<String> NO_CREDENTIALS =
+  private static final List<String> NON_CREDENTIAL_SUFFIXES =
       List.of("user", "host", "url", "name", "realm", "type", "mechanism");
 
   @Override
@@ -45,13 +45,13 @@ public final class PlaceholderCredential implements LintRule {
 
   private static boolean mayBeCredential(String key) {
     String name = key.toLowerCase(Locale.ROOT);
-    return NO_CREDENTIALS.stream().noneMatch(name::endsWith);
+    return NON_CREDENTIAL_SUFFIXES.stream().noneMatch(name::endsWith);
   }
 
   private static boolean holdsPlaceholder(SecretText entry) {
     return Placeholder.isPlaceholder(entry.text())
-        || Placeholder.isPlaceholder(entry.written())
+        || Placeholder.isPlaceholder(entry.rawValue())
         || PasswordFinder.findPasswords(entry.text()).stream()
-            .anyMatch(found -> Placeholder.isPlaceholder(found.readValueAt()));
+            .anyMatch(found -> Placeholder.isPlaceholder(found.value()));
   }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
   private static final String MECHANISM = "PLAIN";
   private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule";
-  private static final String HANDLER = "sasl.server.callback.handler.class";
+  private static final String CALLBACK_HANDLER_PROPERTY = "sasl.server.callback.handler.class";
 
   void check() {
     for (KafkaNode node : cluster.nodes()) {
@@ -50,11 +50,11 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
         .findFirst();
   }
 
-  private boolean check(PeerListener peer, KafkaNode other) {
+  private boolean check(PeerListener peer, KafkaNode otherNode) {
     Optional<JaasSource> text = findJaasSource(peer.node(), peer);
     Optional<Module> own = text.flatMap(each -> findPlainLoginModule(each, peer));
     Optional<Module> others =
-        findJaasSource(other, peer).flatMap(each -> findPlainLoginModule(each, peer));
+        findJaasSource(otherNode, peer).flatMap(each -> findPlainLoginModule(each, peer));
     String user = own.map(module -> module.options().get("username")).orElse("");
     if (!isLiteralValue(user) || others.isEmpty()) {
       return false;
@@ -71,7 +71,7 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                   .formatted(
                       peer.node().podName(),
                       peer.listener().name(),
-                      other.podName(),
+                      otherNode.podName(),
                       Texts.shortenForDisplay(user),
                       expected == null
                           ? "which is unknown there: there is no "
@@ -84,24 +84,24 @@ record PlaintextInterBroker(KafkaCluster cluster, Reporter reporter) {
                   ? "the quorum never forms: Invalid username or password"
                   : "followers cannot fetch: the ISR of every partition shrinks to the leader")
           .help("add user_<name> with the same password to the JAAS configuration of every node")
-          .about(text.get().by());
+          .about(text.get().sourceName());
     }
     return isWrong;
   }
 
   private static Optional<JaasSource> findJaasSource(KafkaNode node, PeerListener peer) {
-    boolean hasHandler =
-        node.declared().all().stream().anyMatch(fact -> fact.name().endsWith(HANDLER));
+    boolean hasHandler = node.declared().all().stream()
+        .anyMatch(fact -> fact.name().endsWith(CALLBACK_HANDLER_PROPERTY));
     return JaasSource.of(node, peer.listener(), MECHANISM)
-        .filter(each -> !hasHandler && each.jaas().fault().isEmpty());
+        .filter(each -> !hasHandler && each.jaas().syntaxError().isEmpty());
   }
 
   /**
    * Returns the listener's PLAIN login module if there is exactly one. The module defines both the
    * node's own credentials and the users that the node accepts.
    */
-  private static Optional<Module> findPlainLoginModule(JaasSource text, PeerListener peer) {
-    List<Module> modules = text.modules(peer.listener()).stream()
+  private static Optional<Module> findPlainLoginModule(JaasSource jaasSource, PeerListener peer) {
+    List<Module> modules = jaasSource.modules(peer.listener()).stream()
         .filter(module -> module.type().equals(MODULE))
         .toList();
     return modules.size() == 1 ? Optional.of(modules.get(0)) : Optional.empty();

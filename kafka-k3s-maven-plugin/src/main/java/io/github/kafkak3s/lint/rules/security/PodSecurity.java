@@ -22,14 +22,14 @@ final class PodSecurity {
   /** Sentinel for the latest version of the Pod Security Standards. */
   static final int LATEST = 999;
 
-  private static final int PROBES_WITHOUT_HOST = 34;
-  private static final int USER_NAMESPACES = 35;
+  private static final int PROBE_HOST_FORBIDDEN_SINCE = 34;
+  private static final int USER_NAMESPACES_SINCE = 35;
 
-  private static final Set<String> CAPABILITIES = Set.of("""
+  private static final Set<String> ALLOWED_CAPABILITIES = Set.of("""
       AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID \
       SETPCAP SETUID SYS_CHROOT \
       """.split(" "));
-  private static final Set<String> VOLUMES = Set.of("""
+  private static final Set<String> ALLOWED_VOLUME_TYPES = Set.of("""
       configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret \
       """.split(" "));
 
@@ -62,13 +62,13 @@ final class PodSecurity {
    * A violation of the Pod Security Standards.
    *
    * @param container the container's name, or an empty string for a pod-level field
-   * @param what the field and its value, as shown in messages
+   * @param description the field and its value, as shown in messages
    * @param place the source location of the field; for a container's field, the location of the
    *     container list
    * @param isHostPort whether the field is a {@code hostPort}, which cannot be fixed by changing
    *     the security context
    */
-  record Violation(String container, String what, Place place, boolean isHostPort) {
+  record Violation(String container, String description, Place place, boolean isHostPort) {
     Violation(String container, String what, Place place) {
       this(container, what, place, false);
     }
@@ -83,8 +83,8 @@ final class PodSecurity {
   static Set<Violation> violations(Workload workload, boolean isRestricted, int version) {
     PodSecurity security = new PodSecurity(workload, isRestricted, version);
     if (!workload.podSpec().textAt("os", "name").equals("windows")) {
-      workload.containers().forEach(each -> security.container(each, "containers"));
-      workload.initContainers().forEach(each -> security.container(each, "initContainers"));
+      workload.containers().forEach(each -> security.checkContainer(each, "containers"));
+      workload.initContainers().forEach(each -> security.checkContainer(each, "initContainers"));
       security.checkPodFields();
     }
     return new LinkedHashSet<>(security.violations);
@@ -116,7 +116,7 @@ final class PodSecurity {
     }
     for (YamlNode volume : workload.volumes()) {
       String source = workload.volumeSource(volume.textAt("name"));
-      if (isRestricted ? !VOLUMES.contains(source) : source.equals("hostPath")) {
+      if (isRestricted ? !ALLOWED_VOLUME_TYPES.contains(source) : source.equals("hostPath")) {
         addPodViolation(
             volume, "the volume %s is of type %s".formatted(volume.textAt("name"), source));
       }
@@ -132,13 +132,13 @@ final class PodSecurity {
     });
   }
 
-  private void addPodViolation(YamlNode node, String what) {
-    violations.add(new Violation("", what, node.place()));
+  private void addPodViolation(YamlNode node, String description) {
+    violations.add(new Violation("", description, node.place()));
   }
 
-  private void container(Container container, String list) {
+  private void checkContainer(Container container, String listField) {
     YamlNode context = securityContextOf(container.node());
-    Place place = workload.podPlaceOf(list);
+    Place place = workload.podPlaceOf(listField);
     Consumer<String> own = what -> violations.add(new Violation(container.name(), what, place));
     if (isRestricted && !context.textAt("allowPrivilegeEscalation").equals("false")) {
       own.accept("allowPrivilegeEscalation is not false");
@@ -161,57 +161,59 @@ final class PodSecurity {
         violations.add(new Violation(container.name(), "hostPort " + number, place, true));
       }
     }
-    if (version >= PROBES_WITHOUT_HOST) {
+    if (version >= PROBE_HOST_FORBIDDEN_SINCE) {
       checkProbeAndHookHosts(container, own);
     }
   }
 
-  private void checkCapabilities(YamlNode context, Consumer<String> own) {
+  private void checkCapabilities(YamlNode context, Consumer<String> violationSink) {
     if (isRestricted && !context.textsAt("capabilities", "drop").contains("ALL")) {
-      own.accept("capabilities do not drop ALL");
+      violationSink.accept("capabilities do not drop ALL");
     }
     for (YamlNode item : context.itemsAt("capabilities", "add")) {
       String added = item instanceof YamlScalar scalar ? scalar.text() : "";
-      if (isRestricted ? !added.equals("NET_BIND_SERVICE") : !CAPABILITIES.contains(added)) {
-        own.accept("the capability " + added);
+      if (isRestricted
+          ? !added.equals("NET_BIND_SERVICE")
+          : !ALLOWED_CAPABILITIES.contains(added)) {
+        violationSink.accept("the capability " + added);
       }
     }
   }
 
   /** Checks a container's user and seccomp settings. Container fields override pod fields. */
-  private void checkUserAndSeccomp(YamlNode context, Consumer<String> own) {
+  private void checkUserAndSeccomp(YamlNode context, Consumer<String> violationSink) {
     if (!hasUserNamespace()) {
       if (!containerOrPodValue(context, "runAsNonRoot").equals("true")) {
-        own.accept("runAsNonRoot is not true");
+        violationSink.accept("runAsNonRoot is not true");
       }
       if (context.textAt("runAsUser").equals("0")) {
-        own.accept("runAsUser is 0");
+        violationSink.accept("runAsUser is 0");
       }
     }
     if (containerOrPodValue(context, "seccompProfile", "type").isEmpty()) {
-      own.accept("no seccompProfile");
+      violationSink.accept("no seccompProfile");
     }
   }
 
   /** Checks the security context fields that can be set on both pods and containers. */
-  private static void checkSharedContextFields(YamlNode context, Consumer<String> own) {
+  private static void checkSharedContextFields(YamlNode context, Consumer<String> violationSink) {
     for (String profile : List.of("seccompProfile", "appArmorProfile")) {
       String type = context.textAt(profile, "type");
       if (!type.isEmpty() && !PROFILES.contains(type)) {
-        own.accept(profile + " is " + type);
+        violationSink.accept(profile + " is " + type);
       }
     }
     if (!SELINUX_TYPES.contains(context.textAt("seLinuxOptions", "type"))
         || !context.textAt("seLinuxOptions", "user").isEmpty()
         || !context.textAt("seLinuxOptions", "role").isEmpty()) {
-      own.accept("seLinuxOptions");
+      violationSink.accept("seLinuxOptions");
     }
     if (context.textAt("windowsOptions", "hostProcess").equals("true")) {
-      own.accept("hostProcess is true");
+      violationSink.accept("hostProcess is true");
     }
   }
 
-  private static void checkProbeAndHookHosts(Container container, Consumer<String> own) {
+  private static void checkProbeAndHookHosts(Container container, Consumer<String> violationSink) {
     for (String name :
         List.of("startupProbe", "readinessProbe", "livenessProbe", "postStart", "preStop")) {
       YamlNode handler = name.endsWith("Probe")
@@ -219,7 +221,7 @@ final class PodSecurity {
           : container.node().at("lifecycle", name);
       if (handler != null
           && !(handler.textAt("httpGet", "host") + handler.textAt("tcpSocket", "host")).isEmpty()) {
-        own.accept(name + " has a host");
+        violationSink.accept(name + " has a host");
       }
     }
   }
@@ -229,11 +231,12 @@ final class PodSecurity {
    * Kubernetes node.
    */
   private boolean hasUserNamespace() {
-    return version >= USER_NAMESPACES && workload.podSpec().textAt("hostUsers").equals("false");
+    return version >= USER_NAMESPACES_SINCE
+        && workload.podSpec().textAt("hostUsers").equals("false");
   }
 
-  private String containerOrPodValue(YamlNode own, String... path) {
-    String text = own.textAt(path);
+  private String containerOrPodValue(YamlNode containerContext, String... path) {
+    String text = containerContext.textAt(path);
     return text.isEmpty() ? securityContextOf(workload.podSpec()).textAt(path) : text;
   }
 

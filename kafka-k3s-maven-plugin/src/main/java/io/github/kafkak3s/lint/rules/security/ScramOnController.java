@@ -114,7 +114,7 @@ public final class ScramOnController implements LintRule {
    * and cp-kafka never add credentials, whereas Bitnami's entrypoint does.
    */
   private static boolean lacksCredentials(KafkaImage image, FormatCommand format) {
-    return switch (format.by()) {
+    return switch (format.formatter()) {
       case IMAGE -> image.mapsAllKafkaVariables();
       case SCRIPT -> lacksAddScramFlag(format.words());
       case NOTHING, UNKNOWN -> false;

@@ -102,7 +102,7 @@ public final class SealedScope implements LintRule {
               isElsewhere
                   ? "set metadata.namespace to the pods' namespace"
                   : "set spec.target.name to the name that the pods use")
-          .related(reference.place(), reference.by());
+          .related(reference.place(), reference.referrer());
     }
   }
 }

@@ -25,10 +25,11 @@ import java.util.regex.Pattern;
  * annotation.
  */
 public final class SecretInPlainSight implements LintRule {
-  private static final List<String> NAMES = List.of("password", "passwd", "passphrase");
+  private static final List<String> PASSWORD_NAME_SUFFIXES =
+      List.of("password", "passwd", "passphrase");
 
   /** The placeholder that an init container in Bitnami's charts replaces with the real password. */
-  private static final String REPLACED = "password-placeholder";
+  private static final String BITNAMI_PASSWORD_PLACEHOLDER = "password-placeholder";
 
   /**
    * Matches text that mentions Kafka or SASL. Used to recognize Kafka credentials, even in the
@@ -36,7 +37,7 @@ public final class SecretInPlainSight implements LintRule {
    */
   private static final Pattern KAFKA = Pattern.compile("(?i)kafka|sasl\\.");
 
-  private static final Set<String> NO_PASSWORDS = Set.of("true", "false", "null", "none");
+  private static final Set<String> NON_PASSWORD_VALUES = Set.of("true", "false", "null", "none");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -94,38 +95,38 @@ public final class SecretInPlainSight implements LintRule {
    */
   private static void checkTextForPasswords(
       Reporter reporter,
-      String where,
+      String locationDescription,
       String name,
       String text,
       Place place,
-      IntFunction<Place> lines) {
+      IntFunction<Place> lineLocations) {
     String lower = name.toLowerCase(Locale.ROOT);
-    for (String ending : NAMES) {
+    for (String ending : PASSWORD_NAME_SUFFIXES) {
       if (lower.endsWith(ending)) {
         if (isPassword(text)) {
           report(
                   reporter,
                   place,
                   Texts.shortenForDisplay(name),
-                  where,
+                  locationDescription,
                   KAFKA.matcher(name).find())
               .severity(refersToTrustStore(lower) ? WARNING : ERROR);
         }
         return;
       }
     }
-    List<PasswordFinder.Found> passwords = PasswordFinder.findPasswords(text);
+    List<PasswordFinder.FoundPassword> passwords = PasswordFinder.findPasswords(text);
     if (passwords.isEmpty()) {
       return;
     }
     boolean isKafka = KAFKA.matcher(name).find() || KAFKA.matcher(text).find();
-    for (PasswordFinder.Found found : passwords) {
-      if (isPassword(found.readValueAt())) {
+    for (PasswordFinder.FoundPassword found : passwords) {
+      if (isPassword(found.value())) {
         report(
                 reporter,
-                lines.apply(found.line()),
+                lineLocations.apply(found.line()),
                 name.isEmpty() ? "a password" : "a password in " + Texts.shortenForDisplay(name),
-                where,
+                locationDescription,
                 isKafka)
             .severity(refersToTrustStore(found.text().toLowerCase(Locale.ROOT)) ? WARNING : ERROR);
       }
@@ -151,14 +152,18 @@ public final class SecretInPlainSight implements LintRule {
         && !value.contains("${")
         && !value.contains("$(")
         && !value.contains("{{")
-        && !NO_PASSWORDS.contains(value.toLowerCase(Locale.ROOT))
-        && !value.toLowerCase(Locale.ROOT).contains(REPLACED);
+        && !NON_PASSWORD_VALUES.contains(value.toLowerCase(Locale.ROOT))
+        && !value.toLowerCase(Locale.ROOT).contains(BITNAMI_PASSWORD_PLACEHOLDER);
   }
 
   private static Reporter.FindingBuilder report(
-      Reporter reporter, Place place, String what, String where, boolean isForKafka) {
+      Reporter reporter,
+      Place place,
+      String description,
+      String locationDescription,
+      boolean isForKafka) {
     Reporter.FindingBuilder report = reporter
-        .at(place, what + " is in plain text in " + where)
+        .at(place, description + " is in plain text in " + locationDescription)
         .consequence("everyone with read access to this object or the repository has the password")
         .help("change the password, and refer to a Secret: by secretKeyRef, or by "
             + "${file:/path:key} in Kafka's options");

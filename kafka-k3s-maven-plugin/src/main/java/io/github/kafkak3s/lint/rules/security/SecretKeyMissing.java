@@ -34,7 +34,7 @@ public final class SecretKeyMissing implements LintRule {
             && reference.key().isPresent()
             && !reference.isOptional()) {
           KeyReference needed = new KeyReference(
-              reference.name(), reference.key().get(), reference.by(), reference.place());
+              reference.name(), reference.key().get(), reference.referrer(), reference.place());
           check(workload, needed, sources, reporter)
               .ifPresent(report -> report.consequence(
                   reference.use() == Reference.Use.FILES
@@ -46,7 +46,7 @@ public final class SecretKeyMissing implements LintRule {
     for (KafkaNode node : bundle.nodes()) {
       for (NodeOption fact : node.declared().all()) {
         for (String path :
-            fact.isWritten() ? NamedFiles.of(node.declared(), fact) : List.<String>of()) {
+            fact.isExplicit() ? NamedFiles.of(node.declared(), fact) : List.<String>of()) {
           keyAtPath(node, path, fact.name(), fact.definitionPlace())
               .flatMap(needed -> check(node.workload(), needed, sources, reporter))
               .ifPresent(report -> report
@@ -55,10 +55,10 @@ public final class SecretKeyMissing implements LintRule {
         }
       }
       for (RequiredFile file : RequiredFile.of(node)) {
-        keyAtPath(node, file.path(), file.by().name(), file.by().valuePlace())
+        keyAtPath(node, file.path(), file.variable().name(), file.variable().valuePlace())
             .flatMap(needed -> check(node.workload(), needed, sources, reporter))
             .ifPresent(report -> report
-                .about(file.by().name())
+                .about(file.variable().name())
                 .consequence("the container exits at startup: the file does not exist"));
       }
     }
@@ -68,31 +68,31 @@ public final class SecretKeyMissing implements LintRule {
    * A reference to a key of a Secret.
    *
    * @param secret the Secret's name
-   * @param by the referring field or property, as shown in messages
+   * @param referrer the referring field or property, as shown in messages
    * @param place the source location of the reference
    */
-  private record KeyReference(String secret, String key, String by, Place place) {}
+  private record KeyReference(String secret, String key, String referrer, Place place) {}
 
   private static Optional<Reporter.FindingBuilder> check(
-      Workload workload, KeyReference needed, List<SecretSource> sources, Reporter reporter) {
+      Workload workload, KeyReference keyReference, List<SecretSource> sources, Reporter reporter) {
     List<SecretSource> found = sources.stream()
-        .filter(source -> source.produces(workload.object().namespace(), needed.secret()))
+        .filter(source -> source.produces(workload.object().namespace(), keyReference.secret()))
         .toList();
     Set<String> keys = new LinkedHashSet<>();
     found.forEach(source -> source.keys().ifPresent(keys::addAll));
     boolean areKeysKnown = found.stream().allMatch(source -> source.keys().isPresent());
-    if (found.isEmpty() || !areKeysKnown || keys.contains(needed.key())) {
+    if (found.isEmpty() || !areKeysKnown || keys.contains(keyReference.key())) {
       return Optional.empty();
     }
-    Optional<String> near = NearestName.of(needed.key(), keys);
+    Optional<String> near = NearestName.of(keyReference.key(), keys);
     return Optional.of(reporter
         .at(
-            needed.place(),
+            keyReference.place(),
             "%s of %s refers to the key %s, which %s does not have"
                 .formatted(
-                    needed.by(),
+                    keyReference.referrer(),
                     workload.displayName(),
-                    Texts.shortenForDisplay(needed.key()),
+                    Texts.shortenForDisplay(keyReference.key()),
                     found.get(0).object().displayName()))
         .help(near.map(key -> "use the key " + Texts.shortenForDisplay(key))
             .orElse("add the key to the Secret, or correct its name"))
@@ -104,7 +104,7 @@ public final class SecretKeyMissing implements LintRule {
    * {@code items} are considered.
    */
   private static Optional<KeyReference> keyAtPath(
-      KafkaNode node, String path, String by, Place place) {
+      KafkaNode node, String path, String referrer, Place place) {
     Optional<Mount> mount = node.container().mountOf(path);
     Optional<YamlMap> volume = mount.flatMap(each -> node.workload().volume(each.volume()));
     boolean isWhole = volume
@@ -119,6 +119,8 @@ public final class SecretKeyMissing implements LintRule {
         path.equals(mount.get().path()) ? "" : path.substring(mount.get().path().length() + 1);
     String key =
         mount.get().subPath().isEmpty() ? below : below.isEmpty() ? mount.get().subPath() : "";
-    return key.isEmpty() ? Optional.empty() : Optional.of(new KeyReference(secret, key, by, place));
+    return key.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new KeyReference(secret, key, referrer, place));
   }
 }

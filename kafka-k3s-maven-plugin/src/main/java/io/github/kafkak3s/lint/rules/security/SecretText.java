@@ -10,10 +10,10 @@ import java.util.List;
  * An entry of a Secret manifest whose value is readable. The value must never appear in a message.
  *
  * @param place the source location of the key
- * @param written the value as written in the manifest
+ * @param rawValue the value as written in the manifest
  * @param text the decoded value, or the value as written if it is not base64
  */
-record SecretText(String key, Place place, String written, String text) {
+record SecretText(String key, Place place, String rawValue, String text) {
   /**
    * Returns the readable entries of a Secret. Skips values that are empty, encrypted by SOPS, or
    * replaced by another tool before the manifest is applied.
@@ -44,8 +44,8 @@ record SecretText(String key, Place place, String written, String text) {
   boolean isKey() {
     // Detect key stores by their base64-encoded first bytes: FE ED FE ED for JKS, or an ASN.1
     // sequence for PKCS #12.
-    boolean isStore = written.startsWith("/u3+7Q")
-        || written.startsWith("MII") && (key.endsWith(".p12") || key.endsWith(".pfx"));
+    boolean isStore = rawValue.startsWith("/u3+7Q")
+        || rawValue.startsWith("MII") && (key.endsWith(".p12") || key.endsWith(".pfx"));
     return isPrivateKey(text) || isStore;
   }
 

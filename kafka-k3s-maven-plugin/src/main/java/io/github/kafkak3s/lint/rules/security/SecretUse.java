@@ -24,14 +24,14 @@ import java.util.stream.Stream;
  */
 record SecretUse(ManifestModel bundle, K8sObject secret) {
   /** Programs that move or list files without interpreting their content. */
-  private static final Set<String> MOVERS =
+  private static final Set<String> FILE_HANDLING_PROGRAMS =
       Set.of("cp", "mv", "install", "mkdir", "chmod", "chown", "chgrp", "ls", "echo", "rm");
 
   /**
    * The name prefixes of the Kafka properties that configure keys, credentials and config
    * providers.
    */
-  private static final List<String> OPTIONS =
+  private static final List<String> SECURITY_PROPERTY_PREFIXES =
       List.of("ssl.", "sasl.", "listener.name.", "config.providers", "super.users");
 
   boolean isUsed() {
@@ -55,9 +55,9 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
   }
 
   /** Returns all strings in a YAML map, skipping the given field. */
-  private static Stream<String> stringsExceptField(YamlMap map, String except) {
+  private static Stream<String> stringsExceptField(YamlMap map, String excludedField) {
     return map.entries().stream()
-        .filter(entry -> !entry.name().equals(except))
+        .filter(entry -> !entry.name().equals(excludedField))
         .flatMap(entry -> entry.value().scalarsAt().stream())
         .map(YamlScalar::text);
   }
@@ -101,7 +101,8 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
         .filter(call -> call.container().equals(init))
         .toList();
     boolean onlyMoves = !calls.isEmpty()
-        && calls.stream().allMatch(call -> MOVERS.contains(call.command().name()))
+        && calls.stream()
+            .allMatch(call -> FILE_HANDLING_PROGRAMS.contains(call.command().name()))
         && !readsContent(init);
     return !onlyMoves
         || calls.stream()
@@ -144,9 +145,9 @@ record SecretUse(ManifestModel bundle, K8sObject secret) {
 
   private boolean isNamedBy(Options options, String path) {
     return options.all().stream()
-        .filter(NodeOption::isWritten)
-        .anyMatch(fact ->
-            OPTIONS.stream().anyMatch(fact.name()::startsWith) || isNamedIn(fact.raw(), path));
+        .filter(NodeOption::isExplicit)
+        .anyMatch(fact -> SECURITY_PROPERTY_PREFIXES.stream().anyMatch(fact.name()::startsWith)
+            || isNamedIn(fact.raw(), path));
   }
 
   /** Returns whether a text mentions the Secret's mount path or any of its keys. */

@@ -11,26 +11,26 @@ import java.util.Set;
 
 /** KK8014: reports a ZooKeeper-based authorizer on a KRaft node. */
 public final class WrongAuthorizer implements NodeRule {
-  private static final Set<String> OLD =
+  private static final Set<String> ZOOKEEPER_AUTHORIZERS =
       Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
-    Optional<NodeOption> fact = node.declared().findExplicit(Authorizer.CLASS);
+    Optional<NodeOption> fact = node.declared().findExplicit(Authorizer.CLASS_NAME_PROPERTY);
     if (!node.isZooKeeper()
         && fact.isPresent()
-        && OLD.contains(fact.get().value().orElse("").trim())) {
+        && ZOOKEEPER_AUTHORIZERS.contains(fact.get().value().orElse("").trim())) {
       report(reporter, node, fact.get());
     }
   }
 
-  private static void report(Reporter reporter, KafkaNode node, NodeOption fact) {
+  private static void report(Reporter reporter, KafkaNode node, NodeOption property) {
     boolean isGone = node.release().has(Threshold.KRAFT_ONLY);
     reporter
         .at(
-            fact.definitionPlace(),
+            property.definitionPlace(),
             "authorizer.class.name is %s, which needs ZooKeeper, but %s runs in KRaft mode"
-                .formatted(fact.value().orElseThrow().trim(), node.podName()))
+                .formatted(property.value().orElseThrow().trim(), node.podName()))
         .consequence(
             isGone
                 ? "Kafka " + node.release().minorVersion()

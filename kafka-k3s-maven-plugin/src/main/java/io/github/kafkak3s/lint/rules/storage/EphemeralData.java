@@ -19,7 +19,7 @@ import java.util.Optional;
 /** KK6008: reports brokers whose log directories are not on a persistent volume. */
 public final class EphemeralData implements ClusterRule {
   /** The data directory that the Kafka user can write to in the Kafka images. */
-  private static final String DATA = "/var/lib/kafka/data";
+  private static final String DATA_DIRECTORY = "/var/lib/kafka/data";
 
   /** The directory in which Bitnami's image keeps its data and looks for an existing cluster id. */
   private static final String BITNAMI_DATA = "/bitnami/kafka";
@@ -62,18 +62,18 @@ public final class EphemeralData implements ClusterRule {
    * Reports a command that deletes a log directory on every start. The caller adds the consequence.
    */
   public static Reporter.FindingBuilder reportDeletedDirectory(
-      KafkaNode node, DeletedLogDirectory emptied, Reporter reporter) {
+      KafkaNode node, DeletedLogDirectory deletion, Reporter reporter) {
     return reporter
         .at(
-            emptied.place(),
+            deletion.place(),
             "the container %s deletes the log directory of %s, %s, at every start"
                 .formatted(
-                    emptied.container().name(),
+                    deletion.container().name(),
                     node.podName(),
-                    emptied.directory().path()))
+                    deletion.directory().path()))
         .help(
             "remove \"%s\"; to reset a single pod without losing records, see docs/replace-a-disk.md"
-                .formatted(emptied.command()));
+                .formatted(deletion.command()));
   }
 
   private static void report(
@@ -99,17 +99,19 @@ public final class EphemeralData implements ClusterRule {
   /**
    * Reports a log directory that is not on a persistent volume. The caller adds the consequence.
    *
-   * @param what the description of the directory in the message
+   * @param description the description of the directory in the message
    */
   public static Reporter.FindingBuilder reportNotPersistent(
-      KafkaNode node, LogDirectory directory, String what, Reporter reporter) {
+      KafkaNode node, LogDirectory directory, String description, Reporter reporter) {
     String volume = directory.kind() == Kind.EMPTY_DIR
         ? "an emptyDir"
         : directory.path().startsWith("/") ? "no volume" : "no persistent volume";
     Optional<PersistentMount> claim = PersistentMount.of(node);
     if (claim.isEmpty()) {
       return reporter
-          .at(directory.volumePlace(), "%s, %s, is on %s".formatted(what, directory.path(), volume))
+          .at(
+              directory.volumePlace(),
+              "%s, %s, is on %s".formatted(description, directory.path(), volume))
           .help((node.workload().object().is("Deployment") ? "use a StatefulSet, and " : "")
               + helpText(node, directory));
     }
@@ -140,13 +142,14 @@ public final class EphemeralData implements ClusterRule {
     // Do not suggest setting log.dirs here, because the Apache image discards all of its defaults
     // as soon as any property is set through an environment variable.
     if (node.image().isApache()
-        && node.declared().all().stream().noneMatch(NodeOption::isWritten)) {
+        && node.declared().all().stream().noneMatch(NodeOption::isExplicit)) {
       return "mount %s at %s, with subPath: logs"
           .formatted(recommendedClaim(node), directory.path());
     }
     return directory.path().startsWith("/")
         ? "mount %s at %s, and set %s to %s/logs"
-            .formatted(recommendedClaim(node), DATA, propertyNameOf(directory), DATA)
+            .formatted(
+                recommendedClaim(node), DATA_DIRECTORY, propertyNameOf(directory), DATA_DIRECTORY)
         : "mount %s where the image has log.dirs".formatted(recommendedClaim(node));
   }
 

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The GC log of a Kafka node, as enabled by {@code kafka-run-class} or configured by {@code
- * KAFKA_GC_LOG_OPTS}.
+ * The GC log of a Kafka node, as enabled by {@code kafka-run-class} or configured by
+ * {@code KAFKA_GC_LOG_OPTS}.
  *
  * @param directory the directory of the log files
  * @param mebibytes the maximum total size of the current file and the rotated files. The JVM's
@@ -18,8 +18,8 @@ import java.util.Optional;
  */
 record GcLog(String directory, long mebibytes) {
   /**
-   * The total GC log size with the defaults that Kafka's start script has used since 3.9: {@code
-   * filecount=10,filesize=100M}.
+   * The total GC log size with the defaults that Kafka's start script has used since 3.9:
+   * {@code filecount=10,filesize=100M}.
    */
   private static final long DEFAULT_MEBIBYTES = 11 * 100;
 

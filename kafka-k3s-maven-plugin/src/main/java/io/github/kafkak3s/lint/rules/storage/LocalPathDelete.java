@@ -19,20 +19,21 @@ import java.util.Optional;
  * PVC.
  */
 public final class LocalPathDelete implements LintRule {
-  private static final String FACTOR = "default.replication.factor";
+  private static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
     int nodes = bundle.context().schedulableNodes().map(List::size).orElse(0);
     for (KafkaCluster cluster : bundle.clusters()) {
       for (KafkaNode broker : cluster.brokers()) {
-        Optional<NodeOption> factor = broker.declared().withDefaults(FACTOR);
-        boolean isSingle = broker.declared().number(FACTOR).orElse(0L) == 1;
+        Optional<NodeOption> factor = broker.declared().withDefaults(DEFAULT_REPLICATION_FACTOR);
+        boolean isSingle = broker.declared().number(DEFAULT_REPLICATION_FACTOR).orElse(0L) == 1;
         boolean isOneNode = nodes == 1 && cluster.brokers().size() > 1;
         if (!isSingle && !isOneNode) {
           continue;
         }
-        String why = isSingle ? FACTOR + " is 1" : "all replicas are on one node";
+        String why =
+            isSingle ? DEFAULT_REPLICATION_FACTOR + " is 1" : "all replicas are on one node";
         for (LogDirectory directory : broker.logDirectories()) {
           StorageClass storageClass = bundle.storageClass(directory.storageClass());
           boolean isKnown =
@@ -58,7 +59,7 @@ public final class LocalPathDelete implements LintRule {
                         : "run the brokers on several nodes, or use a storage class with "
                             + "reclaimPolicy: Retain");
             factor
-                .filter(fact -> isSingle && fact.isWritten())
+                .filter(fact -> isSingle && fact.isExplicit())
                 .ifPresent(fact -> report.related(fact.keyPlace(), "the replication factor"));
           }
         }

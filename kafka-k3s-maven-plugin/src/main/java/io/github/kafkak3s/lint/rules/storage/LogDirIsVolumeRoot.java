@@ -26,23 +26,25 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static final Pattern LOST_AND_FOUND = Pattern.compile("lost.?(?:found|[*])");
 
   /** Matches commands that may read the names of the files to remove from a pipe. */
-  private static final Pattern PIPED = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
+  private static final Pattern PIPE_CONSUMER = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
 
   /**
    * Words that show that a command does not delete {@code lost+found}: programs that never delete
    * files, and {@code find} operators that exclude a name.
    */
-  private static final Set<String> KEEPING = Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
+  private static final Set<String> NON_DELETING_WORDS =
+      Set.of("chmod", "chown", "ls", "!", "-not", "-prune");
 
   /** Matches the documented names of block storage classes and provisioners. */
-  private static final Pattern BLOCK = Pattern.compile(
+  private static final Pattern BLOCK_STORAGE_NAME = Pattern.compile(
       "longhorn|rbd|cinder|vsphere|linstor|portworx|block|disk|hcloud|hetzner|managed-(?:csi|premium)|\\b(?:gp[23]|io[12]|ebs|pd|rwo|ssd|iscsi|bv|dobs)\\b");
 
   /**
    * Matches the names of storage types whose new volumes may have no {@code lost+found}, such as
    * host directories, XFS and ZFS.
    */
-  private static final Pattern MAY_BE_EMPTY = Pattern.compile("path|local|fs|rwx");
+  private static final Pattern STORAGE_WITHOUT_LOST_AND_FOUND =
+      Pattern.compile("path|local|fs|rwx");
 
   @Override
   public void check(KafkaNode node, Reporter reporter) {
@@ -88,7 +90,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
         ? storageClass.provisioner() + " " + fsType(storageClass)
         : storageClass.name();
     return text.contains(" ext")
-        || BLOCK.matcher(text).find() && !MAY_BE_EMPTY.matcher(text).find();
+        || BLOCK_STORAGE_NAME.matcher(text).find()
+            && !STORAGE_WITHOUT_LOST_AND_FOUND.matcher(text).find();
   }
 
   private static String fsType(StorageClass storageClass) {
@@ -102,7 +105,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   /** Returns whether the pod may remove lost+found, as init containers often do. */
   private static boolean removesLostAndFound(KafkaNode node) {
     for (ContainerRun run : node.runs()) {
-      boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isUnderstood)
+      boolean isUnderstood = run.runs().stream().allMatch(ScriptRun::isFullyAnalyzed)
           && run.commands().stream().noneMatch(LogDirIsVolumeRoot::mayRemoveUnknownFiles);
       if (run.commands().stream().anyMatch(LogDirIsVolumeRoot::isLostAndFoundRemoval)
           || !isUnderstood
@@ -116,7 +119,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   }
 
   private static boolean mayRemoveUnknownFiles(Command command) {
-    return PIPED.matcher(command.text()).matches()
+    return PIPE_CONSUMER.matcher(command.text()).matches()
         || command.name().startsWith("rm")
             && !command.arguments().stream().allMatch(ShellText::isKnown);
   }
@@ -124,7 +127,7 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static boolean isLostAndFoundRemoval(Command command) {
     return mentionsLostAndFound(command.text())
         && command.words().stream()
-            .noneMatch(word -> KEEPING.contains(word.text().raw()));
+            .noneMatch(word -> NON_DELETING_WORDS.contains(word.text().raw()));
   }
 
   private static boolean mentionsLostAndFound(String text) {

@@ -16,7 +16,7 @@ public final class LogDirOutsideVolume implements ClusterRule {
       for (LogDirectory directory : node.logDirectories()) {
         if (directory.isOnPersistentVolume()) {
           directory
-              .hiddenBy()
+              .shadowingImageVolume()
               .ifPresent(volume -> reportHiddenByImageVolume(reporter, directory, volume));
         } else if (!isVoter && isMetadata(directory)) {
           reportEphemeralMetadataDirectory(reporter, node, directory);

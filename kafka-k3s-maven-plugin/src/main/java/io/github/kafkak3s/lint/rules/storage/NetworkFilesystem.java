@@ -27,7 +27,7 @@ public final class NetworkFilesystem implements TemplateRule {
               .at(
                   found.place(),
                   "the log directory %s is on a network filesystem: %s"
-                      .formatted(directory.path(), found.what()))
+                      .formatted(directory.path(), found.description()))
               .related(directory.option().keyPlace(), "the log directory")
               .consequence(
                   "a stale file handle takes the log directory offline, and the broker exits "
@@ -41,10 +41,10 @@ public final class NetworkFilesystem implements TemplateRule {
    * A network filesystem found in the bundle, with its source location and a description for
    * messages.
    */
-  record Found(Place place, String what) {}
+  record NetworkVolume(Place place, String description) {}
 
   /** Returns the network filesystem that a log directory is on, if any. */
-  static Optional<Found> find(ManifestSet set, KafkaNode node, LogDirectory directory) {
+  static Optional<NetworkVolume> find(ManifestSet set, KafkaNode node, LogDirectory directory) {
     List<PersistentVolume> bound = directory.boundVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {
       return bound.stream()
@@ -54,8 +54,8 @@ public final class NetworkFilesystem implements TemplateRule {
     Optional<String> name = directory.storageClass();
     YamlMap volume = directory.volume().orElse(null);
     return name.isPresent() && StorageClass.of(set.objects(), name).isNetworkFileSystem()
-        ? Optional.of(
-            new Found(volume.at("spec", "storageClassName").place(), "storage class " + name.get()))
+        ? Optional.of(new NetworkVolume(
+            volume.at("spec", "storageClassName").place(), "storage class " + name.get()))
         : findInVolumeSource(volume);
   }
 
@@ -63,16 +63,16 @@ public final class NetworkFilesystem implements TemplateRule {
    * Returns the network filesystem that a pod volume or a PersistentVolume {@code spec} refers to,
    * if any.
    */
-  private static Optional<Found> findInVolumeSource(YamlNode volume) {
+  private static Optional<NetworkVolume> findInVolumeSource(YamlNode volume) {
     for (YamlMap.Entry source :
         volume instanceof YamlMap map ? map.entries() : List.<YamlMap.Entry>of()) {
       if (StorageClass.isNetworkFileSystem(source.name())) {
-        return Optional.of(new Found(source.keyPlace(), source.name()));
+        return Optional.of(new NetworkVolume(source.keyPlace(), source.name()));
       }
     }
     String driver = volume == null ? "" : volume.textAt("csi", "driver");
     return StorageClass.isNetworkFileSystem(driver)
-        ? Optional.of(new Found(volume.at("csi", "driver").place(), driver))
+        ? Optional.of(new NetworkVolume(volume.at("csi", "driver").place(), driver))
         : Optional.empty();
   }
 }

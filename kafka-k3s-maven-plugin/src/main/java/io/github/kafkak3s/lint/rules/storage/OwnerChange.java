@@ -32,7 +32,7 @@ record OwnerChange(String container, Optional<String> user, Place place) {
         for (Command command : script.commands()) {
           String program = command.program().valueIfKnown().orElse("");
           if (PROGRAMS.contains(program) && targetsLogVolume(node, run.container(), command)) {
-            Optional<String> user = program.equals("chown") && command.certain()
+            Optional<String> user = program.equals("chown") && command.alwaysRuns()
                 ? parseOwnerUid(command)
                 : Optional.empty();
             last = Optional.of(new OwnerChange(run.container().name(), user, command.place()));

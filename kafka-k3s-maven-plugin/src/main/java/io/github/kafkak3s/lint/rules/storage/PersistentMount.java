@@ -13,13 +13,14 @@ import java.util.regex.Pattern;
  * @param displayName the volume, as shown in messages
  */
 record PersistentMount(Mount mount, String displayName) {
-  private static final Set<String> SOURCES = Set.of("hostPath", "nfs", "iscsi", "csi");
+  private static final Set<String> PERSISTENT_VOLUME_TYPES =
+      Set.of("hostPath", "nfs", "iscsi", "csi");
 
   /**
    * Matches mount paths that look like Kafka data directories. This excludes hostPath mounts that
    * only provide the node's sockets, clock or certificates.
    */
-  private static final Pattern FOR_DATA = Pattern.compile("(?i)data|kafka-?logs|kafka/?$");
+  private static final Pattern DATA_MOUNT_PATH = Pattern.compile("(?i)data|kafka-?logs|kafka/?$");
 
   /**
    * Returns the first data mount, which is either a PVC or another persistent volume whose mount
@@ -33,7 +34,9 @@ record PersistentMount(Mount mount, String displayName) {
           || source.equals("persistentVolumeClaim")) {
         return Optional.of(new PersistentMount(mount, "the claim " + mount.volume()));
       }
-      if (SOURCES.contains(source) && FOR_DATA.matcher(mount.path()).find() && !mount.readOnly()) {
+      if (PERSISTENT_VOLUME_TYPES.contains(source)
+          && DATA_MOUNT_PATH.matcher(mount.path()).find()
+          && !mount.readOnly()) {
         return Optional.of(
             new PersistentMount(mount, "the %s volume %s".formatted(source, mount.volume())));
       }

@@ -33,7 +33,8 @@ public final class ReadWriteOnce implements WorkloadRule {
    * Returns whether a storage class is node-local. Such provisioners are not CSI drivers, so they
    * do not support ReadWriteOncePod.
    */
-  private static boolean isNodeLocal(ManifestModel bundle, String written) {
-    return !written.isEmpty() && bundle.storageClass(Optional.of(written)).isNodeLocal();
+  private static boolean isNodeLocal(ManifestModel bundle, String storageClassName) {
+    return !storageClassName.isEmpty()
+        && bundle.storageClass(Optional.of(storageClassName)).isNodeLocal();
   }
 }

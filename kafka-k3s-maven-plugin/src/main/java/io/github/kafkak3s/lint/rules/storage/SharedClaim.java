@@ -32,19 +32,19 @@ public final class SharedClaim implements LintRule {
   }
 
   private static void report(
-      Reporter reporter, KafkaNode node, KafkaNode other, SharedDirectory directory) {
+      Reporter reporter, KafkaNode node, KafkaNode otherNode, SharedDirectory directory) {
     Place place = directory.findVolumeLocation(node).orElse(node.workload().podSpecPlace());
     Reporter.FindingBuilder report = reporter
         .at(
             place,
             "%s and %s have the same log directory: %s"
-                .formatted(other.podName(), node.podName(), directory.displayName()))
+                .formatted(otherNode.podName(), node.podName(), directory.displayName()))
         .consequence("the second pod exits with \"Stored node id doesn't match previous node id\", "
             + "or stays Pending on another node")
         .help("use volumeClaimTemplates of a StatefulSet, which create a claim for each pod");
-    if (!other.workload().equals(node.workload())) {
+    if (!otherNode.workload().equals(node.workload())) {
       directory
-          .findVolumeLocation(other)
+          .findVolumeLocation(otherNode)
           .ifPresent(first -> report.related(first, "the first pod"));
     }
   }

@@ -17,9 +17,9 @@ import java.util.Optional;
  * @param source {@code persistentVolumeClaim} or {@code hostPath}
  * @param namespace the namespace of the PVC, or an empty string for a hostPath
  * @param name the name of the PVC, or the path on the Kubernetes node
- * @param below the path of the log directory within the volume
+ * @param pathInVolume the path of the log directory within the volume
  */
-record SharedDirectory(String source, String namespace, String name, String below) {
+record SharedDirectory(String source, String namespace, String name, String pathInVolume) {
   private static final String CLAIM = "persistentVolumeClaim";
   private static final String HOST_PATH = "hostPath";
 

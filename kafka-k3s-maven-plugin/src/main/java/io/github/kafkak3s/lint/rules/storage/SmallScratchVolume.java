@@ -38,7 +38,7 @@ public final class SmallScratchVolume implements TemplateRule {
   }
 
   private static void reportIfLimitTooSmall(
-      KafkaNode node, GcLog log, YamlNode limit, String what, Reporter reporter) {
+      KafkaNode node, GcLog log, YamlNode limit, String description, Reporter reporter) {
     Optional<Quantity> quantity = Quantity.parse(limit.textAt());
     if (quantity.filter(each -> each.mebibytes() < log.mebibytes()).isPresent()) {
       // Divide the limit among the current file and four rotated files.
@@ -47,7 +47,7 @@ public final class SmallScratchVolume implements TemplateRule {
           .at(
               limit.place(),
               "%s is %s, but the GC log in %s grows to %s MiB"
-                  .formatted(what, limit.textAt(), log.directory(), log.mebibytes()))
+                  .formatted(description, limit.textAt(), log.directory(), log.mebibytes()))
           .consequence("the kubelet evicts the pod after some weeks"
               + (node.workload().replicas() > 1 ? ", and the other pods soon after it" : ""))
           .help((size == 0

@@ -18,8 +18,8 @@ import java.util.Optional;
  * size limit.
  */
 public final class UnboundedRetention implements LintRule {
-  private static final String BYTES = "log.retention.bytes";
-  private static final long MEBI = 1L << 20;
+  private static final String RETENTION_BYTES = "log.retention.bytes";
+  private static final long BYTES_PER_MIB = 1L << 20;
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -28,18 +28,21 @@ public final class UnboundedRetention implements LintRule {
     List<TopicCall> created = bundle.clusters().size() == 1 ? bundle.topicCalls() : List.of();
     for (KafkaNode node : bundle.firstNodes()) {
       Options options = node.declared();
-      boolean isUnbounded = options.number(BYTES).filter(bytes -> bytes < 0).isPresent();
+      boolean isUnbounded =
+          options.number(RETENTION_BYTES).filter(bytes -> bytes < 0).isPresent();
       boolean isCompacted =
           options.value("log.cleanup.policy").filter("compact"::equals).isPresent();
       if (node.isBroker() && isUnbounded && !isCompacted) {
         reporter
-            .at(options.placeOf(BYTES), "log.retention.bytes is -1: partitions have no size limit")
+            .at(
+                options.placeOf(RETENTION_BYTES),
+                "log.retention.bytes is -1: partitions have no size limit")
             .consequence("a topic that grows faster than expected fills the disk before "
                 + "log.retention.ms deletes old records: the broker exits, and on local-path the "
                 + "node's disk is full")
             .help("set log.retention.bytes and log.segment.bytes: their sum should be at most "
                 + "0.8 × disk size / partitions per broker")
-            .about(BYTES);
+            .about(RETENTION_BYTES);
       }
       if (!node.isBroker()) {
         checkMetadataFitsDisk(node, reporter);
@@ -55,18 +58,18 @@ public final class UnboundedRetention implements LintRule {
    * needs space on the same disk.
    */
   private static void checkPartitionsFitDisk(
-      ManifestModel bundle, List<TopicCall> created, KafkaNode node, Reporter reporter) {
+      ManifestModel bundle, List<TopicCall> topicCalls, KafkaNode node, Reporter reporter) {
     Options options = node.declared();
     int brokers = Math.max(1, bundle.clusterOf(node).orElseThrow().brokers().size());
-    long bytes = options.number(BYTES).orElse(-1L);
+    long bytes = options.number(RETENTION_BYTES).orElse(-1L);
     long segment = options.toBrokerConfigWithDefaults().longValue("log.segment.bytes");
     long partitions = options.toBrokerConfigWithDefaults().longValue("num.partitions");
     long factor = options.toBrokerConfigWithDefaults().longValue("default.replication.factor");
-    Place place = options.placeOf(BYTES);
+    Place place = options.placeOf(RETENTION_BYTES);
     boolean hasOwn = false;
     long replicas = 0;
     double needed = 0;
-    for (TopicCall call : created) {
+    for (TopicCall call : topicCalls) {
       Optional<Long> own = call.numericConfigValue("retention.bytes");
       // Skip tiered topics, which are only partly on disk, and compacted topics, whose size depends
       // on their keys.
@@ -110,8 +113,8 @@ public final class UnboundedRetention implements LintRule {
     long onBroker = (replicas + brokers - 1) / brokers;
     long mebibytes = (long)
         ((needed / Math.min(brokers, replicas) + maxMetadataLogBytes(options).doubleValue())
-            / MEBI);
-    long size = (long) (disk.get().doubleValue() / MEBI);
+            / BYTES_PER_MIB);
+    long size = (long) (disk.get().doubleValue() / BYTES_PER_MIB);
     if (mebibytes > size) {
       RetentionLimits fit = RetentionLimits.forDiskSize(size, onBroker);
 
@@ -128,7 +131,7 @@ public final class UnboundedRetention implements LintRule {
           .consequence("the disk is full before the retention size applies, and the broker exits")
           .help(
               hasOwn ? fit.help("") + " in each topic that has or inherits more" : fit.help("log."))
-          .about(BYTES);
+          .about(RETENTION_BYTES);
     }
   }
 

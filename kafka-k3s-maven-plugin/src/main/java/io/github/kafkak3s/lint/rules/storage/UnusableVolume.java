@@ -26,8 +26,9 @@ import java.util.Set;
 
 /** KK6014: reports PVCs and PersistentVolumes that cannot bind or that no pod uses. */
 public final class UnusableVolume implements LintRule {
-  private static final String CLASS = "storageClassName";
-  private static final Set<String> ONCE = Set.of("ReadWriteOnce", "ReadWriteOncePod");
+  private static final String STORAGE_CLASS_FIELD = "storageClassName";
+  private static final Set<String> SINGLE_NODE_ACCESS_MODES =
+      Set.of("ReadWriteOnce", "ReadWriteOncePod");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -57,10 +58,15 @@ public final class UnusableVolume implements LintRule {
    * @param displayName the kind and name, as shown in messages
    * @param namespace the namespace, or an empty string if it is not set
    * @param name the name of the PVC; for a template, the name prefix of the PVCs that it creates
-   * @param pods the number of PVCs, which for a template is one per pod
+   * @param claimCount the number of PVCs, which for a template is one per pod
    */
   private record Claim(
-      String displayName, String namespace, String name, YamlMap spec, int pods, K8sObject object) {
+      String displayName,
+      String namespace,
+      String name,
+      YamlMap spec,
+      int claimCount,
+      K8sObject object) {
     static List<Claim> of(List<Workload> workloads, ManifestSet set) {
       List<Claim> claims = new ArrayList<>();
       for (Workload workload : workloads) {
@@ -141,7 +147,7 @@ public final class UnusableVolume implements LintRule {
    * (rancher/local-path-provisioner, provisioner.go).
    */
   private static void checkLocalPathRestrictions(Claim claim, ManifestSet set, Reporter reporter) {
-    String name = claim.spec().textAt(CLASS);
+    String name = claim.spec().textAt(STORAGE_CLASS_FIELD);
     boolean isLocalPath = !name.isEmpty()
         && StorageClass.of(set.objects(), Optional.of(name))
             .provisioner()
@@ -151,7 +157,7 @@ public final class UnusableVolume implements LintRule {
       return;
     }
     for (YamlNode mode : claim.spec().itemsAt("accessModes")) {
-      if (mode.textAt().startsWith("Read") && !ONCE.contains(mode.textAt())) {
+      if (mode.textAt().startsWith("Read") && !SINGLE_NODE_ACCESS_MODES.contains(mode.textAt())) {
         reporter
             .at(
                 mode.place(),
@@ -211,15 +217,17 @@ public final class UnusableVolume implements LintRule {
         .filter(each -> each instanceof YamlScalar && !offered.contains(each.textAt()))
         .findFirst()
         .orElse(null);
-    boolean isShared = claim.isTemplate() && claim.pods() > 1;
+    boolean isShared = claim.isTemplate() && claim.claimCount() > 1;
     String but = ", but " + volume.displayName() + " has ";
     YamlNode at;
     String fault;
     if (isShared) {
       at = asked.at("volumeName");
-      fault = "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.pods());
-    } else if (asked.at(CLASS) != null && !asked.textAt(CLASS).equals(storageClass)) {
-      at = asked.at(CLASS);
+      fault =
+          "has volumeName %s, but creates %s claims".formatted(volume.name(), claim.claimCount());
+    } else if (asked.at(STORAGE_CLASS_FIELD) != null
+        && !asked.textAt(STORAGE_CLASS_FIELD).equals(storageClass)) {
+      at = asked.at(STORAGE_CLASS_FIELD);
       fault = "has storageClassName \"%s\"%s\"%s\"".formatted(at.textAt(), but, storageClass);
     } else if (!isLargeEnough(volume, claim)) {
       at = asked.at("resources", "requests", "storage");
@@ -281,8 +289,11 @@ public final class UnusableVolume implements LintRule {
       return claim.isNamed(reference.textAt("namespace"), reference.textAt("name"));
     }
 
-    boolean isOfClass = claim.spec().at(CLASS) == null
-        || claim.spec().textAt(CLASS).equals(new PersistentVolume(volume).storageClass());
+    boolean isOfClass = claim.spec().at(STORAGE_CLASS_FIELD) == null
+        || claim
+            .spec()
+            .textAt(STORAGE_CLASS_FIELD)
+            .equals(new PersistentVolume(volume).storageClass());
 
     return named.equals(volume.name())
         || named.isEmpty() && isOfClass && isLargeEnough(volume, claim);

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 
 /** KK3111: reports a Job that cannot run again, or that completes even though a command failed. */
 public final class JobNotRerunnable implements LintRule {
-  private static final String HOOK = "argocd.argoproj.io/hook";
+  private static final String ARGO_CD_HOOK_ANNOTATION = "argocd.argoproj.io/hook";
 
-  private static final String FORCE = "kustomize.toolkit.fluxcd.io/force";
+  private static final String FLUX_FORCE_ANNOTATION = "kustomize.toolkit.fluxcd.io/force";
 
   /** Matches a name that ends with a content hash of at least six characters, including a digit. */
-  private static final Pattern HASHED = Pattern.compile(".*-(?=[a-z]*[0-9])[a-z0-9]{6,}");
+  private static final Pattern NAME_WITH_HASH = Pattern.compile(".*-(?=[a-z]*[0-9])[a-z0-9]{6,}");
 
   @Override
   public void check(ManifestModel bundle, Reporter reporter) {
@@ -68,12 +68,13 @@ public final class JobNotRerunnable implements LintRule {
    * may run before Kafka is up and fail unnoticed.
    */
   private static void reportIgnoredFailure(
-      JobScript.IgnoredFailure hidden, JobScript script, Reporter reporter) {
+      JobScript.IgnoredFailure ignoredFailure, JobScript script, Reporter reporter) {
     boolean needsKafka = script.mayWaitInLoop() || script.failsWithoutKafka();
     Reporter.FindingBuilder report = reporter
         .at(
-            hidden.place(),
-            "the script ignores a failure of " + hidden.program() + ": " + hidden.why())
+            ignoredFailure.place(),
+            "the script ignores a failure of " + ignoredFailure.program() + ": "
+                + ignoredFailure.reason())
         .consequence(
             needsKafka
                 ? "if only this command fails, the Job still completes"
@@ -104,11 +105,11 @@ public final class JobNotRerunnable implements LintRule {
 
   /** Returns whether Argo CD or Flux recreates the Job on each sync. */
   private static boolean isRecreatedOnSync(K8sObject job) {
-    String hook = job.annotations().getOrDefault(HOOK, "");
+    String hook = job.annotations().getOrDefault(ARGO_CD_HOOK_ANNOTATION, "");
     return !hook.isEmpty() && !hook.equals("Skip")
         || job.hasSyncOption("Replace=true")
         || job.hasSyncOption("Force=true")
-        || job.annotations().getOrDefault(FORCE, "").equalsIgnoreCase("enabled");
+        || job.annotations().getOrDefault(FLUX_FORCE_ANNOTATION, "").equalsIgnoreCase("enabled");
   }
 
   private static void checkTtl(K8sObject job, Reporter reporter) {
@@ -131,7 +132,7 @@ public final class JobNotRerunnable implements LintRule {
 
   private static void checkFixedName(K8sObject job, List<JobScript> scripts, Reporter reporter) {
     boolean holdsWork = scripts.stream().anyMatch(JobScript::callsKafka);
-    if (holdsWork && !HASHED.matcher(job.name()).matches()) {
+    if (holdsWork && !NAME_WITH_HASH.matcher(job.name()).matches()) {
       reporter
           .at(
               job.keyPlaceOf("metadata", "name"),
@@ -143,7 +144,7 @@ public final class JobNotRerunnable implements LintRule {
                   + " and the sync fails")
           .help(
               "end the name with a hash of the content, make it a hook of Argo CD, or annotate it "
-                  + FORCE + ": enabled for Flux");
+                  + FLUX_FORCE_ANNOTATION + ": enabled for Flux");
     }
   }
 }

@@ -18,13 +18,14 @@ import java.util.regex.Pattern;
  * @param run the result of simulating the script
  */
 record JobScript(String text, ScriptRun run) {
-  private static final Pattern CHANGING =
+  private static final Pattern MODIFYING_TOOL =
       Pattern.compile("kafka-(topics|configs|acls|storage|reassign-partitions)(\\.sh)?");
   private static final Pattern BARE_WAIT = Pattern.compile("(?m)^\\s*wait\\s*(;|#|$)");
-  private static final Pattern WAIT_FOR = Pattern.compile("\\bwait\\s+(-n|[\"$%0-9])");
+  private static final Pattern WAIT_WITH_ARGUMENT = Pattern.compile("\\bwait\\s+(-n|[\"$%0-9])");
   private static final Pattern TOPIC = Pattern.compile("--topic[= ]([A-Za-z0-9._-]{1,249})(?: |$)");
-  private static final Pattern SEARCH = Pattern.compile("\\|\\s*grep\\b[^|;&]*$");
-  private static final Pattern READING = Pattern.compile(" --(?:describe|list|help|version)\\b");
+  private static final Pattern PIPE_TO_GREP = Pattern.compile("\\|\\s*grep\\b[^|;&]*$");
+  private static final Pattern READ_ONLY_OPTION =
+      Pattern.compile(" --(?:describe|list|help|version)\\b");
   private static final Pattern LOOP = Pattern.compile("\\b(until|while|for)\\b");
 
   /**
@@ -32,9 +33,9 @@ record JobScript(String text, ScriptRun run) {
    *
    * @param program the program's name
    * @param place the source location of the call
-   * @param why the reason that the failure is ignored, as shown in messages
+   * @param reason the reason that the failure is ignored, as shown in messages
    */
-  record IgnoredFailure(String program, Place place, String why) {}
+  record IgnoredFailure(String program, Place place, String reason) {}
 
   /** Returns the {@code sh -c} scripts of a workload's containers. */
   static List<JobScript> of(Workload workload) {
@@ -51,7 +52,7 @@ record JobScript(String text, ScriptRun run) {
 
   /** Returns whether the script may wait in a loop. */
   boolean mayWaitInLoop() {
-    return LOOP.matcher(text).find() || !run.isUnderstood();
+    return LOOP.matcher(text).find() || !run.isFullyAnalyzed();
   }
 
   /**
@@ -61,18 +62,19 @@ record JobScript(String text, ScriptRun run) {
   boolean failsWithoutKafka() {
     return run.commands().stream()
         .filter(command -> command.failure() == Command.Failure.STOPS)
-        .filter(command -> command.manner() != Command.Manner.BACKGROUND)
+        .filter(command -> command.launchMode() != Command.LaunchMode.BACKGROUND)
         .anyMatch(
             command -> command.program().valueIfKnown().flatMap(KafkaTool::of).isPresent());
   }
 
   /** Returns the first call to a Kafka tool whose failure the script ignores. */
   Optional<IgnoredFailure> ignoredFailure() {
-    boolean isBare = BARE_WAIT.matcher(text).find() && !WAIT_FOR.matcher(text).find();
+    boolean isBare =
+        BARE_WAIT.matcher(text).find() && !WAIT_WITH_ARGUMENT.matcher(text).find();
     for (Command command : run.commands()) {
-      if (mayModifyCluster(command) && !READING.matcher(command.text()).find()) {
+      if (mayModifyCluster(command) && !READ_ONLY_OPTION.matcher(command.text()).find()) {
         String program = command.name();
-        if (command.manner() == Command.Manner.BACKGROUND) {
+        if (command.launchMode() == Command.LaunchMode.BACKGROUND) {
           if (isBare) {
             return Optional.of(new IgnoredFailure(
                 program, command.place(), "wait without a process id always succeeds"));
@@ -89,8 +91,8 @@ record JobScript(String text, ScriptRun run) {
    * Returns whether the script later fails if the topic does not exist, by running
    * {@code kafka-topics --describe} or by searching the topic list for its name.
    */
-  private boolean isCheckedLater(Command changing) {
-    Optional<String> topic = parseTopicName(changing);
+  private boolean isCheckedLater(Command modifyingCommand) {
+    Optional<String> topic = parseTopicName(modifyingCommand);
     if (topic.isEmpty()) {
       return false;
     }
@@ -104,7 +106,7 @@ record JobScript(String text, ScriptRun run) {
     }
     String last = text.strip().substring(text.strip().lastIndexOf('\n') + 1);
     return last.contains("kafka-topics")
-        && SEARCH.matcher(last).find()
+        && PIPE_TO_GREP.matcher(last).find()
         && last.substring(last.lastIndexOf('|')).contains(topic.get());
   }
 
@@ -114,6 +116,6 @@ record JobScript(String text, ScriptRun run) {
   }
 
   private static boolean mayModifyCluster(Command command) {
-    return CHANGING.matcher(command.name()).matches();
+    return MODIFYING_TOOL.matcher(command.name()).matches();
   }
 }

@@ -13,10 +13,10 @@ import java.util.Set;
 /** Detects calls to {@code kafka-topics} that always fail. */
 final class RefusedCall {
   /** Options that Kafka 3.0 removed or that belong to other tools. */
-  private static final Set<String> REMOVED = Set.of("--zookeeper", "--broker-list");
+  private static final Set<String> UNSUPPORTED_OPTIONS = Set.of("--zookeeper", "--broker-list");
 
-  private static final String SERVER = "--bootstrap-server";
-  private static final String ADD_SERVER =
+  private static final String BOOTSTRAP_SERVER_OPTION = "--bootstrap-server";
+  private static final String ADD_BOOTSTRAP_SERVER_HELP =
       "add --bootstrap-server <service>:<port> with the Service of the brokers";
 
   private RefusedCall() {}
@@ -36,9 +36,10 @@ final class RefusedCall {
     boolean hasServer = false;
     for (int i = 0; i < arguments.size(); i++) {
       String word = arguments.get(i).renderWithPlaceholder("");
-      if (REMOVED.contains(word)) {
+      if (UNSUPPORTED_OPTIONS.contains(word)) {
         return Optional.of(new Problem(
-            "kafka-topics has no option %s, only %s".formatted(word, SERVER), ADD_SERVER));
+            "kafka-topics has no option %s, only %s".formatted(word, BOOTSTRAP_SERVER_OPTION),
+            ADD_BOOTSTRAP_SERVER_HELP));
       }
       String before = i > 0 ? arguments.get(i - 1).renderWithPlaceholder("") : "";
       Optional<String> refused = arguments.get(i).isKnown() && command.text().contains("--create")
@@ -57,24 +58,26 @@ final class RefusedCall {
     }
     return hasServer
         ? Optional.empty()
-        : Optional.of(new Problem("kafka-topics is called without " + SERVER, ADD_SERVER));
+        : Optional.of(new Problem(
+            "kafka-topics is called without " + BOOTSTRAP_SERVER_OPTION,
+            ADD_BOOTSTRAP_SERVER_HELP));
   }
 
   /**
    * Validates a topic name or topic config, unless it contains a placeholder that a tool may fill
    * in.
    */
-  private static Optional<String> validateTopicArgument(String given, List<KafkaNode> nodes) {
-    if (given.matches("--topic=(?![\\w.-]{1,249}$)[^${<%@]+")) {
+  private static Optional<String> validateTopicArgument(String argument, List<KafkaNode> nodes) {
+    if (argument.matches("--topic=(?![\\w.-]{1,249}$)[^${<%@]+")) {
       return Optional.of("a topic name has only letters, digits, '.', '_' and '-', at most 249");
     }
     boolean isOneRelease = nodes.stream()
         .allMatch(
             each -> each.isReleaseKnown() && each.release().equals(nodes.get(0).release()));
-    if (!isOneRelease || !given.matches("--config=(?!confluent)[\\w.]+=[^${<%@]+")) {
+    if (!isOneRelease || !argument.matches("--config=(?!confluent)[\\w.]+=[^${<%@]+")) {
       return Optional.empty();
     }
-    String[] parts = given.split("=", 3);
+    String[] parts = argument.split("=", 3);
     OptionStatus status =
         nodes.get(0).declared().catalogue().status(OptionKind.TOPIC, parts[1], Map.of());
     return status.isRead()

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SecuredConsequences {
   private static final int RECORDS = 50;
-  private static final long SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   @TempDir
   Path directory;
@@ -154,8 +154,8 @@ class SecuredConsequences {
       ManifestModel bundle,
       String release,
       Addressing addressing,
-      boolean isFolded,
-      List<String> strangers)
+      boolean isSingleNode,
+      List<String> rejectedClients)
       throws Exception {
     Path run = directory.resolve("run");
     List<String> secrets;
@@ -163,7 +163,7 @@ class SecuredConsequences {
         bundle,
         bundle.clusters().get(0),
         LocalBundles.jarsWithTests(release),
-        new LocalSettings(run, addressing, Optional.empty(), isFolded))) {
+        new LocalSettings(run, addressing, Optional.empty(), isSingleNode))) {
       LocalBundles.startAndAwaitReady(cluster);
       Path client = cluster.clientProperties(cluster.clientListener());
       assertEquals(
@@ -172,18 +172,18 @@ class SecuredConsequences {
       Map<String, String> expected = new LinkedHashMap<>();
       Map<String, String> got = new LinkedHashMap<>();
       for (RefusedClient refused : cluster.refusedClients()) {
-        expected.put(refused.what(), refused.exception());
+        expected.put(refused.description(), refused.exception());
         got.put(
-            refused.what(),
+            refused.description(),
             runClient(cluster, "describe", refused.properties().toString(), "orders"));
       }
       assertEquals(expected, got);
-      assertEquals(strangers, List.copyOf(expected.keySet()));
+      assertEquals(rejectedClients, List.copyOf(expected.keySet()));
       secrets = collectSecrets(run);
       // Check that secrets were found. Even a single node has four passwords and two lines of
       // private key.
       assertTrue(secrets.size() >= 6, secrets::toString);
-      String replacements = cluster.replacements().toString();
+      String replacements = cluster.localChanges().toString();
       secrets.forEach(secret -> assertFalse(replacements.contains(secret)));
     }
     // After the cluster is closed, the logs and other files must remain, but must not contain any
@@ -203,7 +203,7 @@ class SecuredConsequences {
         cluster.startChild(SecuredClientMain.class.getName(), "96m", List.of(arguments), errors);
     CompletableFuture<String> said = CompletableFuture.supplyAsync(() -> readOutput(process));
     try {
-      assertTrue(process.waitFor(SECONDS, TimeUnit.SECONDS), () -> text(errors));
+      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), () -> text(errors));
       return said.join()
           .lines()
           .filter(line -> line.startsWith("answer "))

@@ -318,7 +318,7 @@ class TestCredentialsTest {
             bundle.nodes().get(0), NAMES, ADDRESSES, directory.resolve("secrets-" + number++));
         assertTrustStoreVerifiesKey(loadStores(bundle, options));
         assertFalse(options.toString().contains("changeit"), form);
-        assertFalse(credentials.replacements().toString().contains("changeit"), form);
+        assertFalse(credentials.localChanges().toString().contains("changeit"), form);
       }
     }
   }
@@ -361,10 +361,10 @@ class TestCredentialsTest {
               .contains("username=\"kafka-k3s-broker\""),
           options::toString);
       assertTrue(
-          credentials.replacements().stream()
-              .anyMatch(each -> each.what().endsWith("sasl.jaas.config")
+          credentials.localChanges().stream()
+              .anyMatch(each -> each.subject().endsWith("sasl.jaas.config")
                   && each.from().equals("a key of a Secret")),
-          () -> credentials.replacements().toString());
+          () -> credentials.localChanges().toString());
     }
   }
 
@@ -430,7 +430,7 @@ class TestCredentialsTest {
               .replaceAll("\\$\\{testcredentials:[^:}]+:password-[0-9]+}", "PASSWORD"));
       said = options
           + words.toString()
-          + credentials.replacements()
+          + credentials.localChanges()
           + credentials.describeUnsupportedMechanisms();
       for (Path file : files()) {
         if (file.endsWith("format.args")) {
@@ -510,7 +510,7 @@ class TestCredentialsTest {
               "SCRAM-SHA-512 for admin, orders",
               "SCRAM-SHA-512 for admin, orders, kafka-k3s-client, kafka-k3s-unauthorized",
               "passwords come from Secrets that are not in the bundle")),
-          credentials.replacements());
+          credentials.localChanges());
     }
   }
 
@@ -566,7 +566,7 @@ class TestCredentialsTest {
   private static Map<String, String> expectedRejections(
       TestCredentials credentials, String listener) throws LocalException {
     return credentials.refusedClients(listener, "a:9092").stream()
-        .collect(Collectors.toMap(RefusedClient::what, RefusedClient::exception));
+        .collect(Collectors.toMap(RefusedClient::description, RefusedClient::exception));
   }
 
   @Test
@@ -603,8 +603,8 @@ class TestCredentialsTest {
             + "    listener.name.client.gssapi.sasl.jaas.config=${dir:/etc/kafka-tls:jaas}");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
-      assertTrue(credentials.isLeftOut("CLIENT"));
-      assertFalse(credentials.isLeftOut("BROKER"));
+      assertTrue(credentials.isOmitted("CLIENT"));
+      assertFalse(credentials.isOmitted("BROKER"));
       assertEquals(
           List.of("listener CLIENT: there are no test credentials for GSSAPI, so the listener is"
               + " left out"),
@@ -639,7 +639,7 @@ class TestCredentialsTest {
         "sasl.enabled.mechanisms=SCRAM-SHA-512", "sasl.enabled.mechanisms=GSSAPI,SCRAM-SHA-512");
     try (TestCredentials credentials = credentials(bundle)) {
       Map<String, String> options = write(credentials, bundle);
-      assertFalse(credentials.isLeftOut("CLIENT"));
+      assertFalse(credentials.isOmitted("CLIENT"));
       assertEquals(
           List.of("listener CLIENT: there are no test credentials for GSSAPI"),
           credentials.describeUnsupportedMechanisms());
@@ -745,7 +745,7 @@ class TestCredentialsTest {
       assertEquals(Map.of(), write(credentials, bundle));
       KafkaNode node = bundle.nodes().get(0);
       assertEquals(List.of("-t", "x"), credentials.formatArguments(node, List.of("-t", "x")));
-      assertEquals(List.of(), credentials.replacements());
+      assertEquals(List.of(), credentials.localChanges());
       assertFalse(credentials.isSecured("CLIENT"));
     }
     assertEquals(List.of(), files());

@@ -20,10 +20,10 @@ import java.util.Properties;
  */
 public class ImageConsequences {
   /** The wrapper's exit status and the server properties that it wrote. */
-  private record SetUp(BareNode.ProcessResult ended, Properties options) {}
+  private record SetUp(BareNode.ProcessResult result, Properties options) {}
 
-  private static SetUp setUp(BareNodes nodes, List<String> mounted, Map<String, String> variables)
-      throws Exception {
+  private static SetUp setUp(
+      BareNodes nodes, List<String> mountedLines, Map<String, String> variables) throws Exception {
     BareNode node = nodes.createNode(0, nodes.combinedNodeConfig(0, 0));
     Path stock = Files.createDirectories(nodes.root().resolve("stock"));
     Path mount = Files.createDirectories(nodes.root().resolve("mount"));
@@ -33,8 +33,8 @@ public class ImageConsequences {
     for (String file : List.of("server.properties", logging, tools)) {
       Files.write(stock.resolve(file), List.of("# stock"));
     }
-    if (!mounted.isEmpty()) {
-      Files.write(mount.resolve("server.properties"), mounted);
+    if (!mountedLines.isEmpty()) {
+      Files.write(mount.resolve("server.properties"), mountedLines);
     }
     Map<String, String> environment = new LinkedHashMap<>(variables);
     environment.put("CLUSTER_ID", BareNodes.CLUSTER_ID);
@@ -63,7 +63,7 @@ public class ImageConsequences {
       List<String> file =
           nodes.combinedNodeConfig(0, 0).with("num.partitions", "12").lines();
       SetUp setUp = setUp(nodes, file, Map.of("KAFKA_NUM_PARTITIONS", "3"));
-      assertEquals(0, setUp.ended().exit(), setUp.ended()::toString);
+      assertEquals(0, setUp.result().exitCode(), setUp.result()::toString);
       assertEquals("3", setUp.options().getProperty("num.partitions"));
     }
   }
@@ -87,7 +87,7 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       SetUp alone = setUp(nodes, List.of(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
       assertEquals(Map.of("service.host", "10.43.7.9"), alone.options());
-      assertTrue(alone.ended().exit() != 0, alone.ended()::toString);
+      assertTrue(alone.result().exitCode() != 0, alone.result()::toString);
     }
   }
 
@@ -96,7 +96,7 @@ public class ImageConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       SetUp beside = setUp(
           nodes, nodes.combinedNodeConfig(0, 0).lines(), Map.of("KAFKA_SERVICE_HOST", "10.43.7.9"));
-      assertEquals(0, beside.ended().exit(), beside.ended()::toString);
+      assertEquals(0, beside.result().exitCode(), beside.result()::toString);
       assertEquals("10.43.7.9", beside.options().getProperty("service.host"));
       assertFalse(beside.options().getProperty("node.id").isEmpty());
     }

@@ -103,7 +103,7 @@ public class StartConsequences {
           nodes
               .createNode(0, nameless.with("broker.id", "0"))
               .tryFormat(BareNodes.CLUSTER_ID)
-              .exit());
+              .exitCode());
       assertStartFails(
           nodes,
           nameless,
@@ -126,7 +126,7 @@ public class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareOptions derived = validConfig(nodes).without(MAP);
       assertEquals(
-          0, nodes.createNode(0, derived).tryFormat(BareNodes.CLUSTER_ID).exit());
+          0, nodes.createNode(0, derived).tryFormat(BareNodes.CLUSTER_ID).exitCode());
       assertStartFails(
           nodes,
           derived.with(MAP, "PLAINTEXT:PLAINTEXT"),
@@ -152,7 +152,7 @@ public class StartConsequences {
         assertStartFails(nodes, small, "Invalid value 1024 for configuration log.segment.bytes");
       } else {
         assertEquals(
-            0, nodes.createNode(0, small).tryFormat(BareNodes.CLUSTER_ID).exit());
+            0, nodes.createNode(0, small).tryFormat(BareNodes.CLUSTER_ID).exitCode());
       }
     }
   }
@@ -198,7 +198,7 @@ public class StartConsequences {
   }
 
   @Reproduces("KK3020")
-  void tieredStorageNeedsItsClass(String release) throws Exception {
+  void tieredStorageRequiresStorageManagerClass(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode.ProcessResult ended = nodes
           .createNode(
@@ -298,7 +298,7 @@ public class StartConsequences {
       BareNode node = nodes.createNode(0, validConfig(nodes)).format();
       Files.createDirectory(node.disk().resolve("lost+found"));
       BareNode.ProcessResult ended = node.start().awaitExit();
-      assertTrue(ended.exit() != 0);
+      assertTrue(ended.exitCode() != 0);
       assertTrue(
           ended.output().contains("lost+found' is not in the form of topic-partition"),
           ended::toString);
@@ -340,7 +340,7 @@ public class StartConsequences {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes.createNode(0, validConfig(nodes));
       for (String id : List.of("", "my-cluster")) {
-        assertEquals(0, node.tryFormat(id).exit());
+        assertEquals(0, node.tryFormat(id).exitCode());
         node.startAndAwaitClientPort();
         assertEquals(id, nodes.startClient(0).clusterId());
         node.kill().loseDisk();
@@ -352,7 +352,7 @@ public class StartConsequences {
   void formattedDiskRejectsDifferentClusterId(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode node = nodes.createNode(0, validConfig(nodes)).format();
-      assertEquals(0, node.tryFormat(BareNodes.CLUSTER_ID, "--ignore-formatted").exit());
+      assertEquals(0, node.tryFormat(BareNodes.CLUSTER_ID, "--ignore-formatted").exitCode());
       BareNode.ProcessResult other = node.tryFormat("MkU3OEVBNTcwNTJENDM2Qg", "--ignore-formatted");
       assertTrue(other.failedWith("MkU3OEVBNTcwNTJENDM2Qg"), other::toString);
     }
@@ -374,7 +374,7 @@ public class StartConsequences {
       assertFalse(Files.exists(node.disk().resolve("meta.properties")));
       BareNode.ProcessResult nobody =
           node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
-      assertEquals(0, nobody.exit(), nobody::toString);
+      assertEquals(0, nobody.exitCode(), nobody::toString);
     }
   }
 
@@ -388,7 +388,7 @@ public class StartConsequences {
       BareNode.ProcessResult ended = nodes.createNode(1, twin).start().awaitExit();
       // Check only for a failure, because it varies between runs which process fails. The broker
       // locks the directory only after the controller has written to its log.
-      assertTrue(ended.exit() != 0, ended::toString);
+      assertTrue(ended.exitCode() != 0, ended::toString);
       String said = ended.output() + first.log();
       assertTrue(
           said.contains("Failed to acquire lock")

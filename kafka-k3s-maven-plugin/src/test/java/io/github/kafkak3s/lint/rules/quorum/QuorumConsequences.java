@@ -18,7 +18,7 @@ public class QuorumConsequences {
 
   private static void assertExitsWithoutServing(BareNode node) throws Exception {
     BareNode.ProcessResult ended = node.awaitExit();
-    assertEquals(1, ended.exit(), ended::toString);
+    assertEquals(1, ended.exitCode(), ended::toString);
     assertFalse(node.acceptsConnections(BareNodes.CLIENT_PORT));
   }
 
@@ -89,7 +89,7 @@ public class QuorumConsequences {
       // Two outcomes are possible. Either a new controller exits because its log conflicts with the
       // old node's log, or the old node truncates its log.
       String fault = "Encountered fatal fault: Unexpected error in raft IO thread";
-      second.awaitLogOf(fault, "Replayed initial RegisterBrokerRecord for broker 0");
+      second.awaitEitherInLog(fault, "Replayed initial RegisterBrokerRecord for broker 0");
       if (second.log().contains(fault)) {
         second.awaitExit();
       } else {
@@ -134,7 +134,7 @@ public class QuorumConsequences {
       BareNode node = nodes.createNode(0, dynamic);
       BareNode.ProcessResult format =
           node.tryFormat(BareNodes.CLUSTER_ID, "--no-initial-controllers");
-      assertEquals(0, format.exit(), format::toString);
+      assertEquals(0, format.exitCode(), format::toString);
       assertExitsWithoutServing(node.start());
       String log = node.log();
       assertTrue(log.contains("voters=[]"), log);
@@ -255,7 +255,7 @@ public class QuorumConsequences {
   void nodeWithDifferentClusterIdIsRejected(String release) throws Exception {
     try (BareNodes nodes = BareNodes.of(release)) {
       BareNode stranger = nodes.createNode(0, nodes.controllerConfig(0, 0, 1));
-      assertEquals(0, stranger.tryFormat(OTHER_CLUSTER).exit());
+      assertEquals(0, stranger.tryFormat(OTHER_CLUSTER).exitCode());
       BareNode other = nodes
           .createNode(1, BareNodes.withShortRegistrationTimeout(nodes.combinedNodeConfig(1, 0, 1)))
           .format()

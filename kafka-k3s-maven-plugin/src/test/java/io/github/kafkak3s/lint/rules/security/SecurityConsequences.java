@@ -110,8 +110,8 @@ public class SecurityConsequences {
       for (BareNode node : List.of(first, second)) {
         node.format("--add-scram", "SCRAM-SHA-512=[name=kafka,password=secret]").start();
       }
-      assertEquals(1, first.awaitExit().exit());
-      assertEquals(1, second.awaitExit().exit());
+      assertEquals(1, first.awaitExit().exitCode());
+      assertEquals(1, second.awaitExit().exitCode());
       assertContains("Authentication failed", first.log() + second.log());
     }
   }
@@ -134,7 +134,7 @@ public class SecurityConsequences {
           .format()
           .start();
       BareNode.ProcessResult ended = refused.awaitExit();
-      assertEquals(1, ended.exit());
+      assertEquals(1, ended.exitCode());
       assertContains("SSL handshake failed", ended.output());
       nodes
           .createNode(0, checked.with("ssl.endpoint.identification.algorithm", ""))
@@ -152,7 +152,7 @@ public class SecurityConsequences {
           .with("ssl.keystore.location", writeSec1PemFile(nodes.root()).toString());
       BareNode.ProcessResult ended =
           nodes.createNode(0, options).format().start().awaitExit();
-      assertEquals(1, ended.exit());
+      assertEquals(1, ended.exitCode());
       assertContains("Private key could not be loaded", ended.output());
     }
   }
@@ -177,10 +177,10 @@ public class SecurityConsequences {
     return der[start + 1] >= 0 ? start + 2 : start + 2 + (der[start + 1] & 0x7F);
   }
 
-  private static String encodePem(String what, byte[] content) {
+  private static String encodePem(String label, byte[] content) {
     return "-----BEGIN %s-----\n%s\n-----END %s-----\n"
         .formatted(
-            what, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content), what);
+            label, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content), label);
   }
 
   private static BareOptions configWithControllerTls(BareNodes nodes, Path store) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * {@code lint/foreign} must match {@code <name>.txt} next to it. Review every new line before you
  * commit it.
  */
-class ForeignStylesTest {
+class ThirdPartyStylesTest {
   private static final String GROUP = "lint/foreign";
   private static final OptionCatalogues CATALOGUES = new OptionCatalogues();
 

@@ -12,15 +12,15 @@ import java.util.Map;
  * @param isIgnored whether to hide the rule's info findings, because the output is intentional or
  *     cannot be configured yet
  */
-public record OwnOutput(String field, String help, boolean isIgnored) {
+public record GeneratedOutputPolicy(String field, String help, boolean isIgnored) {
   /** The default: the rule treats generated manifests like any others. */
-  public static final OwnOutput SAME = new OwnOutput("", "", false);
+  public static final GeneratedOutputPolicy DEFAULT = new GeneratedOutputPolicy("", "", false);
 
   /** Reads these settings from a row of the rule table. */
-  static OwnOutput of(Map<String, String> more) {
-    return new OwnOutput(
-        more.getOrDefault("yaml-field", ""),
-        more.getOrDefault("yaml-help", ""),
-        more.containsKey("yaml-ignored"));
+  static GeneratedOutputPolicy of(Map<String, String> attributes) {
+    return new GeneratedOutputPolicy(
+        attributes.getOrDefault("yaml-field", ""),
+        attributes.getOrDefault("yaml-help", ""),
+        attributes.containsKey("yaml-ignored"));
   }
 }

@@ -8,18 +8,18 @@ import java.util.List;
  * Truncates and wraps untrusted text from manifests and brokers for display. Invisible characters
  * are escaped with {@link Texts#escapeInvisible}.
  */
-public final class ForeignText {
+public final class UntrustedText {
   /** The maximum width of a console line. */
   public static final int MAX_WIDTH = 100;
 
-  private ForeignText() {}
+  private UntrustedText() {}
 
-  /** Escapes invisible characters and truncates the text to {@code most} characters. */
-  public static String escapeAndTruncate(String text, int most) {
-    if (text.codePointCount(0, text.length()) <= most) {
+  /** Escapes invisible characters and truncates the text to {@code maxLength} characters. */
+  public static String escapeAndTruncate(String text, int maxLength) {
+    if (text.codePointCount(0, text.length()) <= maxLength) {
       return Texts.escapeInvisible(text);
     }
-    return Texts.escapeInvisible(text.substring(0, text.offsetByCodePoints(0, most))) + "…";
+    return Texts.escapeInvisible(text.substring(0, text.offsetByCodePoints(0, maxLength))) + "…";
   }
 
   /**
@@ -52,7 +52,7 @@ public final class ForeignText {
     return whole.toString();
   }
 
-  private static boolean isSurrogate(int point) {
-    return point >= 0xD800 && point <= 0xDFFF;
+  private static boolean isSurrogate(int codePoint) {
+    return codePoint >= 0xD800 && codePoint <= 0xDFFF;
   }
 }

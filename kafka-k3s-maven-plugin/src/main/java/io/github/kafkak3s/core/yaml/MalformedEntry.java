@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * Detects malformed map entries that YAML parses as strings, such as {@code replicas:3},
  * {@code replicas = 3} or {@code spec} without a colon.
  */
-public final class NearEntry {
+public final class MalformedEntry {
   private static final Pattern WITHOUT_SEPARATOR =
       Pattern.compile("([A-Za-z][\\w.-]*)(?::(?!//)| *= *)([^\\s:=]\\S*)(?s:.*)");
   private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w.-]*");
 
-  private NearEntry() {}
+  private MalformedEntry() {}
 
   /** Returns the intended entry, such as {@code replicas: 3}. */
   public static Optional<String> of(String text) {
@@ -32,10 +32,10 @@ public final class NearEntry {
   /**
    * Explains a syntax error that is caused by a malformed entry on the previous line.
    *
-   * @param fault the location of the parser error
+   * @param errorPlace the location of the parser error
    */
-  static Optional<Finding> explainSyntaxError(String text, Place fault) {
-    List<String> lines = text.lines().limit(fault.line() - 1L).toList();
+  static Optional<Finding> explainSyntaxError(String text, Place errorPlace) {
+    List<String> lines = text.lines().limit(errorPlace.line() - 1L).toList();
     int line = lines.size();
     while (line > 0 && lines.get(line - 1).matches("\\s*(?:#.*)?")) {
       line--;
@@ -46,7 +46,7 @@ public final class NearEntry {
     String content = lines.get(line - 1);
     String entry = content.replaceFirst("\\s#.*", "").strip();
     int column = 1 + content.indexOf(entry);
-    Place place = new Place(fault.file(), line, column, "");
+    Place place = new Place(errorPlace.file(), line, column, "");
     return of(entry)
         .or(() -> NAME.matcher(entry).matches() ? Optional.of(entry + ":") : Optional.empty())
         .map(meant -> new Finding(
