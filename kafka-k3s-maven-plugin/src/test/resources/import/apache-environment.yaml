@@ -18,6 +18,6 @@ spec:
   # The new cluster has no Service for kafka-svc:9092. Point clients to kafka-bootstrap:9092.
 # Replaced by this file: StatefulSet kafka, Service kafka-svc.
 # Not carried over from StatefulSet kafka: containers[kafka-container].command.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listener.security.protocol.map, listeners, log.dirs, node.id,
 # process.roles.

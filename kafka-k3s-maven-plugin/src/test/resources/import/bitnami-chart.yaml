@@ -21,5 +21,5 @@ spec:
 # Replaced by this file: StatefulSet kafka-controller, Service kafka-controller-headless.
 # Not carried over from StatefulSet kafka-controller: securityContext,
 # containers[kafka].securityContext.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # inter.broker.listener.name, listener.security.protocol.map, listeners, process.roles.

@@ -24,6 +24,6 @@ spec:
 # Not carried over from StatefulSet kafka: securityContext, containers[kafka].command,
 # containers[kafka].livenessProbe, containers[kafka].readinessProbe.
 # Variables that are not carried over: KAFKA_KRAFT_CLUSTER_ID, ALLOW_PLAINTEXT_LISTENER.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # node.id, process.roles.

@@ -17,7 +17,7 @@ spec:
     auto.create.topics.enable: true
 # Replaced by this file: StatefulSet broker, Service broker.
 # Not carried over from StatefulSet broker: containers[kafka].command.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listener.name.sasl_plaintext.plain.sasl.jaas.config,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles,
 # sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol, security.inter.broker.protocol.

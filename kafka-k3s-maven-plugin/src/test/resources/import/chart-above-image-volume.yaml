@@ -19,6 +19,6 @@ spec:
 # Replaced by this file: StatefulSet events, Service events, ConfigMap events-config.
 # Not carried over from StatefulSet events: securityContext, containers[kafka].command,
 # containers[kafka].args, volumeClaimTemplates[data].
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles.

@@ -32,7 +32,7 @@ spec:
 # containers[kafka].securityContext, volumes[config].
 # Not carried over from ConfigMap bus-options: data.fill.sh.
 # Variables that are not carried over: KAFKA_INTER_BROKER_USER.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.name.client.plain.sasl.jaas.config,
 # listener.name.controller.plain.sasl.jaas.config, listener.name.internal.plain.sasl.jaas.config,
 # listener.security.protocol.map, listeners, log.dir, node.id, process.roles,

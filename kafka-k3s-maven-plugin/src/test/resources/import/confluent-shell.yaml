@@ -22,6 +22,6 @@ spec:
 # containers[kafka].readinessProbe, volumes[config].
 # Not carried over from PodDisruptionBudget kafka: maxUnavailable.
 # Variables that are not carried over: BASE_ID.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles.

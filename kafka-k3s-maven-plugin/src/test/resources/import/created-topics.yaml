@@ -34,4 +34,4 @@ spec:
   # write tls, authentication and users.
 # Replaced by this file: Deployment broker.
 # Not carried over from Deployment broker: containers[kafka].lifecycle.
-# Settings that the plugin generates anew: advertised.listeners.
+# Settings replaced with generated values: advertised.listeners.

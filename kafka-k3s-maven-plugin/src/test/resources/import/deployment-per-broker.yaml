@@ -29,6 +29,6 @@ spec:
 # Variables that are not carried over: CLUSTER_ID.
 # Not in here: PersistentVolumeClaim kafka-data-1, PersistentVolumeClaim kafka-data-2,
 # PersistentVolumeClaim kafka-data-3.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles.

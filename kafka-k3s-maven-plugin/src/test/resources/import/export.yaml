@@ -16,5 +16,5 @@ spec:
 # Replaced by this file: StatefulSet bus.
 # Not carried over from StatefulSet bus: metadata.annotations.sidecar.istio.io/inject,
 # affinity.nodeAffinity, initContainers[owner], initContainers[plugins].
-# Settings that the plugin generates anew: controller.listener.names, controller.quorum.voters,
+# Settings replaced with generated values: controller.listener.names, controller.quorum.voters,
 # listeners, log.dirs, node.id, process.roles.

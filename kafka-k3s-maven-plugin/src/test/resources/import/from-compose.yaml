@@ -31,6 +31,6 @@ spec:
 # Replaced by this file: StatefulSet queue, Service queue.
 # Variables that are not carried over: KAFKA_JMX_PORT.
 # Not in here: Job topics, Deployment init-kafka.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # node.id, process.roles.

@@ -30,6 +30,6 @@ spec:
 # Not carried over from NetworkPolicy test-kafka-lite: policyTypes, egress, ingress.
 # Not carried over from ConfigMap test-kafka-lite-scripts: data.init.sh.
 # Not carried over from ServiceAccount test-kafka-lite: automountServiceAccountToken.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles.

@@ -24,5 +24,5 @@ spec:
   # with the host that its clients connect to.
 # Replaced by this file: Deployment broker.
 # Not carried over from Deployment broker: strategy, nodeName, hostNetwork, volumes[d].
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -30,5 +30,5 @@ spec:
 # volumes[events-claim0].
 # Variables that are not carried over: KAFKA_GC_LOG_OPTS, TZ.
 # Not in here: Secret here.
-# Settings that the plugin generates anew: listener.name.client.plain.sasl.jaas.config,
+# Settings replaced with generated values: listener.name.client.plain.sasl.jaas.config,
 # ssl.keystore.location, ssl.keystore.password.

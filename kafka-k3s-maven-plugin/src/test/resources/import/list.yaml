@@ -15,5 +15,5 @@ spec:
   topics: {measurements: {partitions: 6}}
 # Replaced by this file: StatefulSet kafka, Service kafka.
 # Not in here: Job topics.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

@@ -17,6 +17,6 @@ spec:
 # initContainers[copy-kafka-secrets], containers[kafka].readinessProbe,
 # containers[kafka].livenessProbe, volumes[kafka-secrets-data], volumes[kafka-secrets].
 # Not in here: Secret kafka-secrets.
-# Settings that the plugin generates anew: advertised.listeners, broker.id,
+# Settings replaced with generated values: advertised.listeners, broker.id,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name, listeners,
 # log.dirs.

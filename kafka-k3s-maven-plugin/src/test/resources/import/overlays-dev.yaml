@@ -23,5 +23,5 @@ spec:
 # Not carried over from StatefulSet broker-dev: containers[kafka].command,
 # volumeClaimTemplates[data].
 # Files with content that was not imported: overlays/prod/budget.yaml.
-# Settings that the plugin generates anew: controller.listener.names, listeners, node.id,
+# Settings replaced with generated values: controller.listener.names, listeners, node.id,
 # process.roles.

@@ -22,5 +22,5 @@ spec:
 # kafka-env-d4t87425dc.
 # Not carried over from StatefulSet broker: containers[kafka].command, volumeClaimTemplates[data].
 # Not carried over from PodDisruptionBudget broker: maxUnavailable.
-# Settings that the plugin generates anew: controller.listener.names, listeners, node.id,
+# Settings replaced with generated values: controller.listener.names, listeners, node.id,
 # process.roles.

@@ -38,7 +38,7 @@ spec:
 # Not carried over from NetworkPolicy clients: ingress.
 # Variables that are not carried over: KAFKA_OPTS.
 # Not in here: Secret kafka-config.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.name.client.plain.sasl.jaas.config,
 # listener.security.protocol.map, listeners, log.dirs, node.id, process.roles,
 # sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol, ssl.key.password,

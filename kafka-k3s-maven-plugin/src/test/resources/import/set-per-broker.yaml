@@ -21,5 +21,5 @@ spec:
 # Not carried over from StatefulSet kafka1: metadata.labels.cluster.
 # Not carried over from StatefulSet kafka2: metadata.labels.cluster.
 # Not carried over from StatefulSet kafka3: metadata.labels.cluster.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listener.security.protocol.map, listeners, node.id, process.roles.

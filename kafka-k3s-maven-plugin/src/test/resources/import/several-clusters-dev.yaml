@@ -20,5 +20,5 @@ spec:
 # Replaced by this file: StatefulSet kafka, Service kafka.
 # Not in here: StatefulSet kafka in prod, Service brokers in prod, PodDisruptionBudget kafka in
 # prod, StatefulSet kafka in stage, Service brokers in stage, PodDisruptionBudget kafka in stage.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listeners, node.id, process.roles.

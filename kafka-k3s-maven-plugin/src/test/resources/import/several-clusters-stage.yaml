@@ -18,5 +18,5 @@ spec:
 # Not carried over from PodDisruptionBudget kafka: maxUnavailable.
 # Not in here: StatefulSet kafka in dev, Service kafka in dev, StatefulSet kafka in prod, Service
 # brokers in prod, PodDisruptionBudget kafka in prod.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

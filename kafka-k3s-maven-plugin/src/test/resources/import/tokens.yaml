@@ -25,7 +25,7 @@ spec:
 # Not carried over from StatefulSet kafka: containers[kafka].command, containers[kafka].args,
 # volumes[tls].
 # Variables that are not carried over: KAFKA_OPTS.
-# Settings that the plugin generates anew: advertised.listeners, authorizer.class.name,
+# Settings replaced with generated values: advertised.listeners, authorizer.class.name,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.name.sso.oauthbearer.sasl.jaas.config,
 # listener.name.sso.oauthbearer.sasl.server.callback.handler.class,

@@ -14,5 +14,5 @@ spec:
     # Kafka's default, on which clients may rely.
     auto.create.topics.enable: true
 # Replaced by this file: StatefulSet orders, Service orders.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, listeners, log.dirs, node.id, process.roles.

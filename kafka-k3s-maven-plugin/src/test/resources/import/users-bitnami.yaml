@@ -27,6 +27,6 @@ spec:
 # Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
 # events in scram, ConfigMap broker in scram, Secret login in file, StatefulSet events in file, Pod
 # kafka in script.
-# Settings that the plugin generates anew: controller.listener.names, controller.quorum.voters,
+# Settings replaced with generated values: controller.listener.names, controller.quorum.voters,
 # inter.broker.listener.name, listener.security.protocol.map, listeners, node.id, process.roles,
 # sasl.enabled.mechanisms.

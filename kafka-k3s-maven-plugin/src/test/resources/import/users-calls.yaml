@@ -49,7 +49,7 @@ spec:
 # Not in here: ConfigMap setup, Job setup, StatefulSet events in scram, ConfigMap broker in scram,
 # Secret login in file, StatefulSet events in file, Pod kafka in script, StatefulSet events in
 # bitnami.
-# Settings that the plugin generates anew: advertised.listeners, authorizer.class.name,
+# Settings replaced with generated values: advertised.listeners, authorizer.class.name,
 # controller.listener.names, controller.quorum.voters, inter.broker.listener.name,
 # listener.security.protocol.map, listeners, node.id, process.roles, sasl.enabled.mechanisms,
 # super.users.

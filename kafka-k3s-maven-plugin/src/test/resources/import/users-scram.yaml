@@ -24,6 +24,6 @@ spec:
 # Not carried over from StatefulSet events: initContainers[format], containers[kafka].command.
 # Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, Secret login
 # in file, StatefulSet events in file, Pod kafka in script, StatefulSet events in bitnami.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # log.dirs, node.id, process.roles, sasl.enabled.mechanisms, sasl.mechanism.inter.broker.protocol.

@@ -36,6 +36,6 @@ spec:
 # Not in here: StatefulSet hub in calls, ConfigMap setup in calls, Job setup in calls, StatefulSet
 # events in scram, ConfigMap broker in scram, Secret login in file, StatefulSet events in file,
 # StatefulSet events in bitnami.
-# Settings that the plugin generates anew: advertised.listeners, controller.listener.names,
+# Settings replaced with generated values: advertised.listeners, controller.listener.names,
 # controller.quorum.voters, inter.broker.listener.name, listener.security.protocol.map, listeners,
 # node.id, process.roles, sasl.enabled.mechanisms.

@@ -28,4 +28,4 @@ spec:
 # containers[k8skafka].readinessProbe.
 # Not carried over from PodDisruptionBudget kafka-pdb: minAvailable.
 # Not in here: Service zk-hs, Service zk-cs, PodDisruptionBudget zk-pdb, StatefulSet zk.
-# Settings that the plugin generates anew: advertised.listeners, broker.id.
+# Settings replaced with generated values: advertised.listeners, broker.id.

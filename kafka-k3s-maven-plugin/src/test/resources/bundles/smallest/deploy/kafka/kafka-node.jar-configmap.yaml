@@ -14,6 +14,6 @@ metadata:
     app.kubernetes.io/managed-by: kafka-k3s
     kafka-k3s/cluster: kafka
   annotations:
-    kafka-k3s/jar-sha256: 1e7ae25fbfc676f2439c26d890c36af004d1139a7b52caae6e5c4282c094d930
+    kafka-k3s/jar-sha256: 5947a678724de3a39a1dbd08ffea4e40acc68cfdb6b7e05dde586a8c35ea1ecb
 binaryData:
   node.jar: BASE64

@@ -11,6 +11,6 @@ import org.junit.jupiter.api.Test;
 class FieldsAreCurrentTest {
   @Test
   void fieldsMatchKubernetesModels() throws IOException, ReflectiveOperationException {
-    assertEquals(ExtractFields.text(), Files.readString(Path.of(System.getProperty("data"))));
+    assertEquals(ExtractFields.generateFieldList(), Files.readString(Path.of(System.getProperty("data"))));
   }
 }
