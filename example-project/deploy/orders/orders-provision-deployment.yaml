@@ -27,7 +27,7 @@ spec:
         kafka-k3s/cluster: orders
         kafka-k3s/provision: "true"
       annotations:
-        kafka-k3s/config-sha256: b6e261d8298f89cacaacb9fd1dbcd37b7a05823fbe2b253cd00b48fe7dc23fce
+        kafka-k3s/config-sha256: 31a42a2e09e4cf91e8cc0b782185292c8fadfd6b01ef3e6c59deb70b52310ff6
     spec:
       serviceAccountName: orders
       automountServiceAccountToken: false
