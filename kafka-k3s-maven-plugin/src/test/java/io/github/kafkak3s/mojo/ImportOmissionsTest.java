@@ -113,6 +113,93 @@ class ImportOmissionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      kafka-topics  | kafka-topics.sh --alter --topic crossings --partitions 12
+      kafka-configs | kafka-configs --alter --topic crossings --add-config retention.ms=-1
+      kafka-configs | kafka-configs.sh --alter --broker-defaults --add-config log.retention.ms=1
+      rpk           | rpk topic create tolls -p 5
+      """)
+  void reportsCommandsThatChangeTopicsOrSettings(String tool, String command) throws Exception {
+    write("kafka.yaml", oneNode() + topicJob("topics", "--partitions 3; " + command));
+    assertContains("crossings: {partitions: 3}", "please compare: a call of " + tool);
+  }
+
+  @Test
+  void keepsListValueWithSpace() throws Exception {
+    write("kafka.yaml", oneNode() + topicJob("a", "--config 'cleanup.policy=compact, delete'"));
+    assertContains("cleanup.policy: \"compact, delete\"");
+  }
+
+  @Test
+  void splitsTopicVariableAtItsSeparator() throws Exception {
+    String variables = """
+
+        - {name: KAFKA_CREATE_TOPICS, value: "a:3:1:compact,delete;b:2"}
+        - {name: KAFKA_CREATE_TOPICS_SEPARATOR, value: ";"}\
+        """.replace("\n", "\n        ");
+    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variables));
+    assertContains("cleanup.policy: \"compact,delete\"", "b: {partitions: 2}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, events:9092", "jobs, events.shop:9092", "jobs, events.shop.svc:9092"})
+  void assignsTopicToClusterOfItsBootstrapServer(String namespace, String server) throws Exception {
+    String events = oneNode().replace("{name: events}", "{name: events, namespace: shop}");
+    String job = topicJob("topics, namespace: " + namespace, "--partitions 6");
+    write(
+        "kafka.yaml",
+        events + "---\n" + events.replace("events", "audit") + job.replace("events:9092", server));
+    assertTrue(importAsSingleLine("events").contains("crossings: {partitions: 6}"));
+    assertFalse(importAsSingleLine("audit").contains("crossings"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ''                       | clusterIP: 10.43.0.92    | true
+      ''                       | clusterIPs: [10.43.0.92] | true
+      ''                       | clusterIP: None          | false
+      ', resourceVersion: "7"' | clusterIP: 10.43.0.92    | false
+      """)
+  void listsClusterIpUnlessKubernetesAssignedIt(String metadata, String address, boolean isListed)
+      throws Exception {
+    String spec = "spec: {selector: {app: events}, ports: [{port: 9092}], " + address + "}";
+    write("kafka.yaml", oneNode() + objectYaml("v1", "Service", "fixed" + metadata, spec));
+    assertEquals(isListed, importAsSingleLine().contains("from Service fixed: clusterIP"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      fieldRef: {fieldPath: status.hostIP}
+      resourceFieldRef: {resource: limits.cpu}
+      secretKeyRef: {name: agent, key: host}
+      configMapKeyRef: {name: agent, key: host}
+      """)
+  void listsVariableOfAnySource(String source) throws Exception {
+    String variable = "\n        - {name: DD_AGENT_HOST, valueFrom: {%s}}".formatted(source);
+    write("kafka.yaml", oneNode().replace(VOTERS, VOTERS + variable));
+    assertContains("Variables that are not carried over: DD_AGENT_HOST.");
+  }
+
+  @Test
+  void listsVolumeOfConfigMapThatAnotherProgramShares() throws Exception {
+    String volumes = "volumes: [{name: log4j, configMap: {name: logging}}]";
+    write(
+        "kafka.yaml",
+        oneNode().replace("containers:", volumes + "\n      containers:")
+            + objectYaml("v1", "ConfigMap", "logging", "data: {log4j2.yaml: ''}")
+            + objectYaml(
+                "v1", "Pod", "clerk", "spec: {containers: [{image: a}], " + volumes + "}"));
+    assertContains("from StatefulSet events: volumes[log4j].", "Not in here: ConfigMap logging");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.4.0, 4.4.", "8.4.1-1-ubi9, 4.4.", "8.3.0.arm64, 4.3."})
+  void translatesConfluentRelease(String tag, String release) throws Exception {
+    write("kafka.yaml", oneNode().replace("apache/kafka:4.1.1", "confluentinc/cp-kafka:" + tag));
+    assertContains("version: " + release, "tag: " + tag);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "broker/kafka.yaml, topics.yaml",
     "kafka.yaml, jobs/topics.yaml",
@@ -212,8 +299,11 @@ class ImportOmissionsTest {
     String manifests = Files.readString(
             CaseFiles.groupDirectory("lint/bases").resolve("bitnami.yaml"))
         .replaceFirst(pattern, replacement.replace("\\n", "\n"));
-    for (String image :
-        List.of("bitnamilegacy/kafka", "registry.lan/mirror/kafka", "registry.lan/queue")) {
+    for (String image : List.of(
+        "bitnamilegacy/kafka",
+        "registry.lan/mirror/kafka",
+        "registry.lan/queue",
+        "registry.lan/kafka-mirror")) {
       write("kafka.yaml", manifests.replace("bitnamilegacy/kafka", image));
       assertContains("it reuses the disks", "logDir: data", "runAsUser: 1001", "size: 8Gi");
     }

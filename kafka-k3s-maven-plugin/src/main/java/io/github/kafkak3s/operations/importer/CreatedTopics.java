@@ -6,6 +6,8 @@ import io.github.kafkak3s.manifests.TopicCall;
 import io.github.kafkak3s.manifests.nodes.KafkaCluster;
 import io.github.kafkak3s.manifests.nodes.KafkaNode;
 import io.github.kafkak3s.manifests.objects.K8sObject;
+import io.github.kafkak3s.manifests.objects.Workload;
+import io.github.kafkak3s.manifests.start.ContainerScript;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +28,7 @@ final class CreatedTopics {
 
   /** Matches an option of {@code kafka-topics} with its value, or an unresolved argument. */
   private static final Pattern ARGUMENT =
-      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)(\\S++))?|<unknown>");
+      Pattern.compile("(--[a-z-]++)(?:[= ]++(?!--)((?:, (?!--)|\\S)++))?|<unknown>");
 
   private static final Pattern SETTING =
       Pattern.compile("[\"']?([a-z0-9.]{1,60})=([^\"';)<$]{1,200}+)(?![<$]).*");
@@ -40,6 +42,10 @@ final class CreatedTopics {
   private static final Set<String> ADDRESSING =
       Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
 
+  /** The words that identify commands whose changes to topics or settings are not imported. */
+  private static final List<String> OTHER_COMMANDS = List.of(
+      "kafka-topics --alter", "kafka-topics --delete", "kafka-configs --alter", "rpk topic create");
+
   private final Map<String, Map<String, Object>> topics = new LinkedHashMap<>();
   private final BiConsumer<String, List<String>> remarks;
 
@@ -51,19 +57,39 @@ final class CreatedTopics {
   static Map<String, Map<String, Object>> read(
       ManifestModel bundle, KafkaCluster cluster, BiConsumer<String, List<String>> remarks) {
     CreatedTopics created = new CreatedTopics(remarks);
-    boolean isOnly = bundle.clusters().size() == 1;
-    for (TopicCall call : bundle.topicCalls()) {
-      // With several clusters, assign each command to the cluster in the same namespace.
-      if (isOnly || K8sObject.maybeSameNamespace(call.object().namespace(), cluster.namespace())) {
-        created.add(call);
-      }
-    }
+    bundle.topicCalls().stream().filter(call -> isFor(cluster, call, bundle)).forEach(created::add);
     for (KafkaNode node : cluster.nodes()) {
-      for (String topic : node.environment().text(VARIABLE).orElse("").split("[,\\s]+", -1)) {
+      String separator = node.environment().text(VARIABLE + "_SEPARATOR").orElse("");
+      String pattern = "\\s|" + Pattern.quote(separator.length() == 1 ? separator : ",");
+      for (String topic : node.environment().text(VARIABLE).orElse("").split(pattern, -1)) {
         created.add(topic.split(":", 4));
       }
     }
+    bundle.workloads().forEach(workload -> created.reportOtherCommands(bundle, workload));
     return created.topics;
+  }
+
+  /** Assigns a command to a cluster by its bootstrap server, or else by its namespace. */
+  private static boolean isFor(KafkaCluster cluster, TopicCall call, ManifestModel bundle) {
+    List<KafkaCluster> targets =
+        bundle.clusters().stream().filter(each -> !call.targetsOtherCluster(each, bundle)).toList();
+    return targets.size() == 1
+        ? targets.contains(cluster)
+        : bundle.clusters().size() == 1
+            || K8sObject.maybeSameNamespace(call.object().namespace(), cluster.namespace());
+  }
+
+  private void reportOtherCommands(ManifestModel bundle, Workload workload) {
+    for (String command : OTHER_COMMANDS) {
+      String[] words = command.split(" ", -1);
+      ContainerScript.findCommandsContaining(bundle.set(), workload, words).stream()
+          // UserCalls imports the users that these commands create.
+          .filter(call -> !call.text().contains("SCRAM-SHA-"))
+          .forEach(call -> remarks.accept(
+              "Could not be evaluated, please compare: a call of %s, %s."
+                  .formatted(words[0], call.place()),
+              List.of("spec")));
+    }
   }
 
   private void add(String... fields) {

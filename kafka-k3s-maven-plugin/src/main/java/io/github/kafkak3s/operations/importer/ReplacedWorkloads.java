@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -61,7 +62,7 @@ final class ReplacedWorkloads {
    * because {@link ClusterImport} reports any port that the generated Services lack.
    */
   private static final String SERVICE = """
-      selector clusterIPs? type=ClusterIP publishNotReadyAddresses sessionAffinity=None \
+      selector clusterIP=None type=ClusterIP publishNotReadyAddresses sessionAffinity=None \
       ports/.*/(name|port|targetPort|protocol) ipFamilies=[IPv4] ipFamilyPolicy=SingleStack \
       (in|ex)ternalTrafficPolicy=Cluster""";
 
@@ -86,19 +87,19 @@ final class ReplacedWorkloads {
   }
 
   private List<String> buildClosingComments() {
-    for (KafkaNode node : cluster.nodes()) {
-      if (node.index() == 0) {
-        markWorkload(node);
-        markVolumes(node);
-      }
-      listVariables(node);
-    }
     // If another workload also uses an object, kafka.yaml does not replace that object.
     Set<K8sObject> shared = new HashSet<>();
     List<Workload> own = cluster.workloads();
     bundle.workloads().stream()
         .filter(workload -> !own.contains(workload))
         .forEach(workload -> shared.addAll(supportingObjects(workload)));
+    for (KafkaNode node : cluster.nodes()) {
+      if (node.index() == 0) {
+        markWorkload(node);
+        markVolumes(node, shared);
+      }
+      listVariables(node);
+    }
     own.stream()
         .flatMap(workload -> supportingObjects(workload).stream())
         .filter(object -> !shared.contains(object))
@@ -134,11 +135,14 @@ final class ReplacedWorkloads {
     }
   }
 
-  private void markVolumes(KafkaNode node) {
+  private void markVolumes(KafkaNode node, Set<K8sObject> shared) {
     Workload workload = node.workload();
     // Do not report ConfigMap volumes as omitted, because the ConfigMaps themselves are reported.
+    // The keys of a shared ConfigMap are not reported, so its volume is.
     workload.volumes().stream()
         .filter(volume -> volume.at("configMap") != null)
+        .filter(volume -> shared.stream().noneMatch(object ->
+            object.is("ConfigMap") && object.name().equals(volume.textAt("configMap", "name"))))
         .forEach(fields::consume);
     Disk disk = imported.nodes().get(cluster.nodes().indexOf(node)).shape().disk();
     for (YamlNode claim : workload.claimTemplates()) {
@@ -200,8 +204,12 @@ final class ReplacedWorkloads {
   private boolean isCarriedOver(Variable variable, List<NodeOption> options) {
     String name = variable.name();
     Optional<String> value = variable.value();
-    boolean describesPod =
-        variable.source() == Variable.Source.POD || variable.source() == Variable.Source.FIELD;
+    // A downward API variable that no manifest refers to is read by another program, such as an
+    // agent.
+    Pattern reference = Pattern.compile("\\$[({]?" + Pattern.quote(name) + "\\b");
+    boolean describesPod = variable.source() == Variable.Source.POD
+        || variable.source() == Variable.Source.FIELD
+            && bundle.set().texts().values().stream().anyMatch(reference.asPredicate());
     boolean isSetting = options.stream()
         .anyMatch(option -> option.variable().map(Variable::name).equals(Optional.of(name)));
     // A startup script is already reported as omitted, so its local variables need not be reported
@@ -256,6 +264,9 @@ final class ReplacedWorkloads {
         .filter(this::isRead)
         .forEach(key -> fields.consume(key.scalar()));
     if (object.is("Service")) {
+      // Kubernetes assigned the cluster IP of an exported Service. Clients may rely on any other.
+      boolean isExported = object.node().at("metadata", "resourceVersion") != null;
+      fields.consumeMatching(spec, isExported ? "clusterIPs?" : "clusterIPs=[None]");
       imported.listeners().forEach(listener -> markExposure(Service.of(object), listener.expose()));
     }
   }
