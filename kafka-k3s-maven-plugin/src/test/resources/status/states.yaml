@@ -1982,3 +1982,42 @@ existing: "error: the server doesn't have a resource type \"certificate\""
 state: forbidden kind
 bundle: cert-manager
 existing: "Error from server (Forbidden): certificates.cert-manager.io is forbidden"
+---
+state: checkpoint file with an unknown version
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Unrecognised version:7, expected version: 0 in checkpoint file at: /var/lib/kafka/data/kraft/log-start-offset-checkpoint
+---
+state: checkpoint file that a failed disk cannot write
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  [2026-12-20 18:41:05,444] ERROR Error while writing to checkpoint file /var/lib/kafka/data/kraft/recovery-point-offset-checkpoint (org.apache.kafka.storage.internals.log.LogDirFailureChannel)
+  java.io.IOException: Input/output error
+  [2026-12-20 18:41:05,449] ERROR Shutdown broker because all log dirs in /var/lib/kafka/data/kraft have failed (kafka.log.LogManager)
+---
+state: damaged partition.metadata of a topic named like a checkpoint file
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Malformed line in checkpoint file [/var/lib/kafka/data/kraft/flink-checkpoint-0/partition.metadata]: ???
+---
+state: damaged checkpoint file of a topic named like a checkpoint file
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: Malformed line in checkpoint file [/var/lib/kafka/data/kraft/flink-checkpoint-0/leader-epoch-checkpoint]: ???
+---
+state: empty partition.metadata
+at: [kafka-1]
+kafka: {restartCount: 5, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {exitCode: 1}}}
+log: |
+  java.io.IOException: File ended prematurely for partition metadata file at /var/lib/kafka/data/kraft/t-0/partition.metadata
+---
+state: missing route of Traefik
+bundle: routed
+changes: {IngressRouteTCP/*: null}
+---
+state: missing disruption budget
+changes: {PodDisruptionBudget/*: null}

@@ -268,7 +268,7 @@ kafka:  # Kafka, its JVM and start scripts
   help: *full
   rule: KK6002
 # Kafka rebuilds a broker's checkpoint files. The quorum depends on those of the metadata log.
-- sign: 'checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+-checkpoint)'
+- sign: 'checkpoint file(?: at:)? \[?(/(?!\S*__cluster_metadata)[^\s\]]+-checkpoint)(?![^\s\]]*/)'
   what: 'A checkpoint file is damaged, as happens after a power cut: $1'
   help: remove {file $1}, and no other file. Keep the PVC, because the records are intact. Kafka writes the file again
     at its next start, within five minutes
@@ -379,7 +379,8 @@ kafka:  # Kafka, its JVM and start scripts
 - sign: UnknownHostException|No resolvable bootstrap|DNS resolution failed|Temporary failure in name resolution|Couldn't resolve
   what: DNS resolution failed
   help: 'check that CoreDNS runs (kubectl -n kube-system get pods -l k8s-app=kube-dns), and that the NetworkPolicies
-    of the namespace allow port 53: {kubectl} describe networkpolicies'
+    of the namespace allow port 53: {kubectl} describe networkpolicies. If only names that end in .cluster.local fail,
+    the resolver of an Alpine image may give up at a search domain of the Kubernetes node (docs/clients.md)'
   rule: KK5002
   passes: true
 - sign: could not be established|disconnected

@@ -34,6 +34,14 @@ final class ScaledBundles {
   private static final String TOPICS = "topics: {notes: {partitions: 2, replicationFactor: 2,"
       + " config: {min.insync.replicas: 1, min.cleanable.dirty.ratio: '0.50', cleanup.policy: 'compact,delete'}}}";
 
+  private static final String ROUTE = """
+      topics: {t: {partitions: 1}}
+        tls: {secret: kafka-tls}
+        authentication: scram-sha-512
+        listeners:
+          CLIENT: {port: 9092, for: clients}
+          WEB: {port: 9097, for: clients, expose: {type: Traefik, host: kafka.example.com}}""";
+
   /**
    * The input for a test bundle: a kafka.yaml, and an extra line for the provisioner's desired
    * state that earlier commits would have added.
@@ -46,6 +54,7 @@ final class ScaledBundles {
    */
   private static final Map<String, Source> SOURCES = Map.of(
       "one-topic", new Source(KAFKA_YAML.formatted(TOPICS, ""), ""),
+      "routed", new Source(KAFKA_YAML.formatted(ROUTE, ""), ""),
       "broker-added", new Source(FOUR, "added 100"),
       "broker-draining", new Source(FOUR, "drain 100"),
       "broker-removed", new Source(THREE, "removed 100"),
