@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProvisionRendererTest {
   /**
@@ -80,6 +82,61 @@ class ProvisionRendererTest {
       }
     }
     assertEquals(List.of("format", "kafka", "exporter", "provision", "idle", "mover"), limited);
+  }
+
+  /** A ResourceQuota can require the requests and limits of both CPU and memory. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "metrics: {}",
+        "tls: {secret: tls}, authentication: scram-sha-512, users: {shop: {writes: [orders]}}",
+        "backup: {repository: 's3:s3.example.com/a', secret: a, resources: {limits: {cpu: 1}}}"
+      })
+  void everyContainerSatisfiesAQuotaIfAllPoolsHaveACpuLimit(String feature) {
+    Cluster cluster = Clusters.withDedicatedControllers(3, """
+        spec: {topics: {orders: {}}, %s, nodePools: {
+          controllers: {resources: {limits: {cpu: 1}}}, brokers: {resources: {limits: {cpu: 2}}}}}
+        """.formatted(feature));
+    List<Object> containers = Renderer.render(cluster, List.of(), new Findings()).stream()
+        .flatMap(object -> containersIn(object.tree()))
+        .toList();
+    assertTrue(containers.size() > 4);
+    for (Object container : containers) {
+      for (String kind : List.of("requests", "limits")) {
+        Map<?, ?> amounts = (Map<?, ?>) Trees.valueAt(container, "resources", kind);
+        assertTrue(amounts.keySet().containsAll(List.of("cpu", "memory")), container::toString);
+      }
+    }
+  }
+
+  private static Stream<Object> containersIn(Object tree) {
+    if (tree instanceof Map<?, ?> map) {
+      return map.containsKey("image")
+          ? Stream.of(tree)
+          : containersIn(new ArrayList<>(map.values()));
+    }
+    return tree instanceof List<?> list
+        ? list.stream().flatMap(ProvisionRendererTest::containersIn)
+        : Stream.empty();
+  }
+
+  /** Alpine's resolver may give up on a name with fewer dots than {@code ndots}. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "topics: {orders: {}}",
+        "tls: {secret: tls}, authentication: scram-sha-512, users: {shop: {writes: [orders]}}",
+        "tls: {secret: tls}, authentication: mutual-tls, users: {shop: {writes: [orders]}}"
+      })
+  void provisionerResolvesFullNamesWithoutSearchDomains(String feature) {
+    Cluster cluster = Clusters.smallest("spec: {" + feature + "}");
+    assertEquals(
+        List.of(List.of(Map.of("name", "ndots", "value", "2"))),
+        Renderer.render(cluster, List.of(), new Findings()).stream()
+            .filter(object -> object.fileName().equals("kafka-provision-deployment.yaml"))
+            .map(object ->
+                Trees.valueAt(object.tree(), "spec", "template", "spec", "dnsConfig", "options"))
+            .toList());
   }
 
   private static Object renderDeployment(String topics) {
