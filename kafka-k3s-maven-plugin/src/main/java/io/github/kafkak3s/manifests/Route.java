@@ -85,7 +85,9 @@ public record Route(K8sObject object, boolean isHttp, List<Target> targets) {
     YamlNode node = object.node();
     List<String> names = new ArrayList<>(node.textsAt("spec", "hostnames"));
     for (YamlNode route : node.itemsAt("spec", "routes")) {
-      names.add(route.textAt("match").replaceFirst("^HostSNI\\(`(.*)`\\)$", "$1"));
+      for (String match : route.textAt("match").split("\\|\\|", -1)) {
+        names.add(match.strip().replaceFirst("^HostSNI\\(`(.*)`\\)$", "$1"));
+      }
     }
     if (isSslPassthrough(object) && node.at("spec", "defaultBackend") == null) {
       node.itemsAt("spec", "rules").forEach(rule -> names.add(rule.textAt("host")));

@@ -22,7 +22,7 @@ final class ZooKeeperServerId {
         // from the variable.
         if (ZooKeeper.runsIn(container) && container.commandLine().isEmpty()) {
           container.env().stream()
-              .filter(entry -> VARIABLES.contains(entry.name()) && isPodName(entry))
+              .filter(entry -> VARIABLES.contains(entry.name()) && holdsPodName(entry, container))
               .forEach(entry -> reporter
                   .at(
                       entry.place(),
@@ -33,6 +33,13 @@ final class ZooKeeperServerId {
         }
       }
     }
+  }
+
+  private static boolean holdsPodName(Container.EnvEntry entry, Container container) {
+    String value = entry.node().textAt("value");
+    return isPodName(entry)
+        || container.env().stream()
+            .anyMatch(other -> isPodName(other) && value.contains("$(" + other.name() + ")"));
   }
 
   private static boolean isPodName(Container.EnvEntry entry) {

@@ -94,7 +94,8 @@ public final class DanglingReference implements LintRule {
         BUILT_IN_OBJECTS.getOrDefault(reference.kind(), Set.of()).contains(reference.name())
             || reference.use() == Reference.Use.STORAGE_CLASS
                 && hasVolumes(bundle.set(), reference.name())
-            || reference.use() == Reference.Use.CLAIM && isClaimOfStatefulSet(bundle, reference)
+            || reference.use() == Reference.Use.CLAIM
+                && isClaimOfStatefulSet(bundle, workload.object().namespace(), reference)
             || bundle.context().secrets().contains(reference.name())
             || bundle.context().isGenerated() && isNamedInKafkaYaml(reference);
     boolean isSaidBefore =
@@ -180,8 +181,10 @@ public final class DanglingReference implements LintRule {
   }
 
   /** Returns whether a StatefulSet creates the referenced PVC for one of its pods. */
-  private static boolean isClaimOfStatefulSet(ManifestModel bundle, Reference reference) {
+  private static boolean isClaimOfStatefulSet(
+      ManifestModel bundle, String namespace, Reference reference) {
     return bundle.workloads().stream()
+        .filter(set -> K8sObject.maybeSameNamespace(set.object().namespace(), namespace))
         .anyMatch(set -> set.claimTemplates().stream()
             .flatMap(template -> IntStream.range(0, set.replicas())
                 .mapToObj(index -> template.textAt("metadata", "name") + "-" + set.podName(index)))

@@ -91,6 +91,13 @@ public final class UnusableVolume implements LintRule {
       return !object.is("PersistentVolumeClaim");
     }
 
+    boolean isUsedBy(Workload workload) {
+      return object.equals(workload.object())
+          || workload.volumes().stream()
+              .map(volume -> volume.textAt("persistentVolumeClaim", "claimName"))
+              .anyMatch(claimName -> isNamed(workload.object().namespace(), claimName));
+    }
+
     /**
      * Returns whether this is the PVC with the given name, or the template that creates that PVC.
      */
@@ -171,8 +178,9 @@ public final class UnusableVolume implements LintRule {
           .consequence("the provisioner rejects the claim: claim and pod stay Pending")
           .help("remove the selector");
     }
-    if (claim.isTemplate()) {
-      claim.object().node().itemsAt("spec", "template", "spec", "tolerations").stream()
+    for (Workload workload : reporter.bundle().kafkaWorkloads()) {
+      workload.podSpec().itemsAt("tolerations").stream()
+          .filter(toleration -> claim.isUsedBy(workload))
           .filter(UnusableVolume::toleratesCustomNoExecuteTaint)
           .forEach(toleration -> reporter
               .at(
