@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.cluster;
 
+import java.util.List;
 import io.github.kafkak3s.compiler.spec.BackupSpec;
 import io.github.kafkak3s.compiler.spec.KafkaFile;
 import io.github.kafkak3s.compiler.spec.KafkaSpec;
@@ -62,9 +63,13 @@ public record Backup(KafkaFile file) {
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.REQUESTS));
   }
 
-  public Map<String, String> limits() {
+  /**
+   * Returns the resource limits of the backup pods. If a pool has a CPU limit, they get one too,
+   * because the namespace may have a ResourceQuota that rejects containers without it.
+   */
+  public Map<String, String> limits(List<Pool> pools) {
     return mergeWithDefaults(
-        Map.of("memory", "1Gi"),
+        Pool.anyHasCpuLimit(pools) ? Map.of("cpu", "1", "memory", "1Gi") : Map.of("memory", "1Gi"),
         spec().value(BackupSpec.RESOURCES).value(BackupSpec.Resources.LIMITS));
   }
 

@@ -48,7 +48,7 @@ record BackupChecks(Cluster cluster, Findings findings) {
 
   private void checkResources(Backup backup) {
     backup.requests().forEach((name, request) -> {
-      String limit = backup.limits().getOrDefault(name, request);
+      String limit = backup.limits(cluster.pools()).getOrDefault(name, request);
       if (Quantity.of(request).compareTo(Quantity.of(limit)) > 0) {
         findings.add(
             WRONG_TYPE,

@@ -68,4 +68,8 @@ public record Pool(
   public boolean has(Role role) {
     return roles.contains(role);
   }
+
+  public static boolean anyHasCpuLimit(List<Pool> pools) {
+    return pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"));
+  }
 }

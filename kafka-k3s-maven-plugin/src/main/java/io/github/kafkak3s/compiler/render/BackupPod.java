@@ -1,5 +1,6 @@
 package io.github.kafkak3s.compiler.render;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -116,7 +117,7 @@ final class BackupPod {
         "restic", backup.spec().value(BackupSpec.IMAGE), cluster);
     restic.setCommand(List.of("cp", "/usr/bin/restic", RESTIC));
     restic.setVolumeMounts(List.of(Volumes.createMount("tools", TOOLS)));
-    restic.setResources(Containers.createResourceRequirements(backup.requests(), backup.limits()));
+    restic.setResources(resources());
     pod.setInitContainers(List.of(restic));
     pod.setContainers(List.of(buildMainContainer()));
     pod.setVolumes(volumes);
@@ -145,9 +146,14 @@ final class BackupPod {
         secrets.stream().map(name -> Map.of("secretRef", Map.of("name", name))).toList());
     container.setVolumeMounts(mounts);
     container.setResources(
-        Containers.createResourceRequirements(backup.requests(), backup.limits()));
+        resources());
     container.setTerminationMessagePolicy("FallbackToLogsOnError");
     return container;
+  }
+
+  private ResourceRequirements resources() {
+    return Containers.createResourceRequirements(
+        backup.requests(), backup.limits(cluster.pools()));
   }
 
   private void addVolume(Volume volume, String path) {

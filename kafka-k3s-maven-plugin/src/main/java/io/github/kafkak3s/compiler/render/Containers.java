@@ -202,7 +202,7 @@ public final class Containers {
 
   private static Map<String, String> resourceLimitsFor(
       List<Pool> pools, String cpu, String memory) {
-    return pools.stream().anyMatch(pool -> pool.resources().limits().containsKey("cpu"))
+    return Pool.anyHasCpuLimit(pools)
         ? Map.of("cpu", cpu, "memory", memory)
         : Map.of("memory", memory);
   }

@@ -104,7 +104,7 @@ public final class BackupSpec extends Fields<BackupSpec> {
         "limits",
         AMOUNTS,
         Map.of(),
-        "memory 1Gi",
+        "memory 1Gi, and cpu 1 if a pool has a CPU limit",
         "The resource limits of the backup pods. Omitted resources keep their defaults.");
 
     private Resources(Values values) {
