@@ -91,9 +91,12 @@ final class BackupCases {
             cases::provisionerDoesNotRecreateBackedUpTopic),
         dynamicTest("never overwrites a topic", cases::neverOverwritesTopic),
         dynamicTest("refuses expired records", cases::refusesExpiredRecords),
+        dynamicTest("finishes a failed restore from another time", cases::finishesFailedRestore),
+        dynamicTest("makes no backup during a restore", cases::makesNoBackupDuringRestore),
         dynamicTest("reports a wrong password", cases::reportsWrongPassword),
         dynamicTest("reports an unreachable repository", cases::reportsUnreachableRepository),
         dynamicTest("removes the links when stopped", cases::removesLinksWhenStopped),
+        dynamicTest("refuses a backup that lacks a segment", cases::refusesMissingSegment),
         dynamicTest("prunes and checks the repository", cases::prunesAndChecks));
   }
 
@@ -287,6 +290,31 @@ final class BackupCases {
     assertEquals(100, historyOffset(OffsetSpec.earliest()));
   }
 
+  private void finishesFailedRestore() throws Exception {
+    delete(PLAIN, TRANSACTIONAL, COMPACTED, HISTORY);
+    String retention = "declared/history/config/retention.ms=3600000";
+    restore("first", "declared/history/state=present", retention).awaitExit(EXIT_PERMANENT_FAILURE);
+    assertContains(
+        "Topic orders keeps the records of the previous attempt", restore("second").awaitExit(0));
+    audit(TOPICS);
+    assertContains("A topic orders exists", restore("third").awaitExit(EXIT_PERMANENT_FAILURE));
+  }
+
+  private void makesNoBackupDuringRestore() throws Exception {
+    assertContains(
+        "No backup is made until the restore in kafka.yaml is complete",
+        cluster.start("backup", 0, PASSWORD, "awaitRestore=third").awaitExit(EXIT_PERMANENT_FAILURE));
+    cluster.start("backup", 0, PASSWORD, "awaitRestore=second").awaitExit(0);
+  }
+
+  /** Removes a segment from the snapshots, as if restic had been unable to read it. */
+  private void refusesMissingSegment() throws Exception {
+    cluster.restic("rewrite", "--forget", "--exclude=payments/0/00000000000000000000.log");
+    String log = restore("gap", "restore/topic/payments=gap").awaitExit(EXIT_PERMANENT_FAILURE);
+    assertContains("lacks segments of partition 0", log);
+    assertFalse(topics().contains("gap"));
+  }
+
   private void reportsWrongPassword() throws Exception {
     assertContains(
         "The password does not open the repository",
@@ -321,7 +349,17 @@ final class BackupCases {
   }
 
   private void prunesAndChecks() throws Exception {
-    assertContains("no errors were found", cluster.start("prune", 0, PASSWORD).awaitExit(0));
+    String file = cluster.logDirectory(0, 0).resolve("meta.properties").toString();
+    for (String broker : List.of("failing", "removed")) {
+      cluster.restic(
+          "backup", "--tag=test/kafka", "--host=" + broker, "--time=2020-01-01 00:00:00", file);
+    }
+    cluster.restic(
+        "backup", "--tag=test/kafka", "--host=kafka-0", "--time=2019-01-01 00:00:00", file);
+    assertContains("no errors were found", cluster.start("prune", 0, PASSWORD, "broker/failing=true").awaitExit(0));
+    String snapshots = cluster.restic("snapshots");
+    assertContains("failing", snapshots);
+    assertFalse(snapshots.contains("removed") || snapshots.contains("2019-01-01"), snapshots);
   }
 
   private Run restore(String id, String... settings) throws IOException {

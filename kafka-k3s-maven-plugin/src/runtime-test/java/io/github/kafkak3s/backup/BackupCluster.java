@@ -135,6 +135,8 @@ final class BackupCluster implements AutoCloseable {
         "cluster=test/kafka",
         "firstBroker=kafka-0",
         "brokers=2",
+        "broker/kafka-0=true",
+        "broker/kafka-1=true",
         "keepHours=24"));
     lines.addAll(List.of(settings));
     Files.write(directory.resolve("backup.properties"), lines);
@@ -144,6 +146,19 @@ final class BackupCluster implements AutoCloseable {
       arguments.add(volume(broker, disk) + "=" + logDirectory(broker, disk));
     }
     return startJava(directory, password, "io.github.kafkak3s.backup.Main", arguments);
+  }
+
+  /** Runs restic on the cluster's repository, and returns its output. */
+  String restic(String... arguments) throws Exception {
+    Path directory = newDirectory();
+    List<String> command = new ArrayList<>(List.of(
+        findRestic().orElseThrow().toString(),
+        "--no-cache",
+        "--repo=" + nodes.root().resolve("repository")));
+    command.addAll(List.of(arguments));
+    Path log = directory.resolve("output.log");
+    Map<String, String> environment = Map.of("RESTIC_PASSWORD", PASSWORD);
+    return new Run(nodes.machine().launch(command, directory, environment, log), log).awaitExit(0);
   }
 
   Run provision(String... state) throws IOException {

@@ -62,7 +62,7 @@ class ManifestTest {
     Manifest manifest = new Manifest();
     manifest.addTopic("a.b", "other", 1, 1, Map.of());
     offsets.forEach(
-        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0)::addGroupOffset);
+        manifest.addTopic("a", "id", 1, 1, Map.of()).addPartition(0, "/", 0, 9, 0, 1)::addGroupOffset);
     Manifest read = Manifest.parse(manifest.format());
     assertEquals(Set.of("a", "a.b"), read.topicNames());
     assertEquals(

@@ -1,5 +1,8 @@
 package io.github.kafkak3s.backup;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,13 +57,51 @@ class RestorePlanTest {
     assertRefused("before it was deleted", () -> plan(20).sources("payments"));
   }
 
+  @Test
+  void reportsPartitionsWhoseBackupsHaveFailedRepeatedly() throws Exception {
+    addSnapshot(10, "shop/kafka", "id", 2);
+    for (int second : List.of(20, 30, 40)) {
+      addSnapshot(second, "shop/kafka", "id", 0, 1);
+    }
+    assertEquals(Optional.empty(), plan(35).describeGap("orders"));
+    assertEquals(
+        Optional.of(
+            "The last backup of the partitions [2] is outdated: 1970-01-01T00:00:11Z (kafka-0)."),
+        plan(45).describeGap("orders"));
+    assertEquals(
+        Optional.of("Only the partitions [2] of 3 have a backup."), plan(15).describeGap("orders"));
+  }
+
+  @Test
+  void refusesBackupOfEmptyCluster() {
+    addSnapshot(10, "shop/kafka", "id", 0);
+    manifests.put("10", new Manifest());
+    assertRefused("has no topics", () -> plan(20).topicNames());
+  }
+
+  @Test
+  void suggestsOtherClusterIfTimeIsBeforeTheFirstBackup() {
+    addSnapshot(10, "shop/old", "id", 0);
+    addSnapshot(20, "shop/kafka", "id", 0);
+    assertRefused("or set restore.from to one of [shop/old]", () -> plan(15));
+  }
+
+  @Test
+  void refusesTopicThatDoesNotFitOnTheDisk(@TempDir Path volume) throws Exception {
+    addSnapshot(10, "shop/kafka", "id", 0, 1);
+    manifests.get("10").topic("orders").orElseThrow().addPartition(2, "/", 0, 1, 1L << 60, 1);
+    Settings settings = new Settings(new PropertyTree(), Map.of());
+    RestoredTopic topic = new RestoredTopic("orders", "orders", plan(20), settings);
+    assertRefused("has no room", () -> new Download(topic, List.of(new Disk(volume, volume))));
+  }
+
   private void addSnapshot(int second, String cluster, String topicId, int... partitions) {
     String id = Integer.toString(second);
     snapshots.add(0, new Snapshot(id, Instant.ofEpochSecond(second), "kafka-0", cluster, "/"));
     Manifest manifest = new Manifest();
     Manifest.Topic topic = manifest.addTopic("orders", topicId, 3, 1, Map.of());
     for (int partition : partitions) {
-      topic.addPartition(partition, "/", 0, 1, 1);
+      topic.addPartition(partition, "/", 0, 1, 1, 1);
     }
     manifests.put(id, manifest);
   }

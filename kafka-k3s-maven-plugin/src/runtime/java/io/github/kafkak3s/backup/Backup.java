@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ final class Backup {
   }
 
   void run() throws IOException, ExecutionException, InterruptedException {
+    requireCompletedRestore();
     openRepository();
     Capture capture = new Capture(admin, settings, disks);
     Manifest manifest = capture.run();
@@ -53,6 +55,20 @@ final class Backup {
       throw new BackupException("Topics with tiered storage cannot be backed up: "
           + String.join(", ", capture.tieredTopics())
           + ". All other topics were saved. Add these topics to backup.exclude.");
+    }
+  }
+
+  /**
+   * Refuses to back up a cluster that is still being restored. If {@code restore.before} were then
+   * set to a later time, it would select a backup with missing topics.
+   */
+  private void requireCompletedRestore()
+      throws BackupException, ExecutionException, InterruptedException {
+    Optional<String> id = settings.awaitedRestoreId();
+    if (id.isPresent()
+        && !Ledger.open(admin, settings).read().containsKey(Ledger.restoreKey(id.get()))) {
+      throw new BackupException("No backup is made until the restore in kafka.yaml is complete."
+          + " Let it finish, or remove restore.");
     }
   }
 

@@ -187,7 +187,8 @@ final class Capture {
             parent.toString(),
             Math.max(start, first),
             Math.max(end, active),
-            bytes);
+            bytes,
+            segments.size());
       }
     }
     throw new IOException("Partition " + partition + " was moved or deleted during the backup.");

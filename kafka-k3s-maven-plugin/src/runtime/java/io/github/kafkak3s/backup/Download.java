@@ -63,8 +63,19 @@ final class Download {
     for (TopicPartition partition : topic.partitions()) {
       Path saved =
           assignedDisk(partition).downloadsDirectory().resolve("saved/" + partition.partition());
+      requireAllSegments(partition, Files.createDirectories(saved));
       logs.add(RebuiltLog.build(
-          Files.createDirectories(saved), topic.endOffset(partition), rebuiltDirectory(partition)));
+          saved, topic.endOffset(partition), rebuiltDirectory(partition)));
+    }
+  }
+
+  /** Detects files that restic could not read: it saves a snapshot without them. */
+  private void requireAllSegments(TopicPartition partition, Path saved) throws IOException {
+    RestorePlan.Source source = topic.sources().get(partition.partition());
+    if (source != null && Disk.list(saved).size() < source.partition.segmentCount()) {
+      throw new BackupException("The backup of " + source.snapshot + " lacks segments of partition "
+          + partition.partition() + ". Set restore.before to an earlier restore point, preferably"
+          + " that of another broker.");
     }
   }
 

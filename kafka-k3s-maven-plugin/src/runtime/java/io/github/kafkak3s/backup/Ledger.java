@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import org.apache.kafka.common.Uuid;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  *   <li>{@code v1/topic/<name>}: the time at which the topic's newest backup expires
  *   <li>{@code v1/restore/<id>/<name>}: the progress of one topic in a restore
  *   <li>{@code v1/restore/<id>}: present once the restore is complete
+ *   <li>{@code v1/restored/<topic id>}: the id of the restore that the topic belongs to
  * </ul>
  */
 final class Ledger {
@@ -59,8 +61,12 @@ final class Ledger {
     return "v1/topic/" + topic;
   }
 
-  String restoreKey() {
-    return "v1/restore/" + settings.restoreId();
+  static String restoreKey(String restoreId) {
+    return "v1/restore/" + restoreId;
+  }
+
+  static String restoredTopicKey(Uuid topicId) {
+    return "v1/restored/" + topicId;
   }
 
   Map<String, String> read() {

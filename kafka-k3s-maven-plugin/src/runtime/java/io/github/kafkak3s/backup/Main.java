@@ -119,6 +119,9 @@ public final class Main {
         Thread.interrupted(); // Clear the interrupt flag, which would abort writing the report.
         report.markFailed(describe(e));
         return e instanceof BackupException ? EXIT_PERMANENT_FAILURE : EXIT_RETRIABLE;
+      } catch (RuntimeException e) {
+        report.markFailed("Unexpected error: " + e);
+        throw e;
       } finally {
         cleanUp();
       }

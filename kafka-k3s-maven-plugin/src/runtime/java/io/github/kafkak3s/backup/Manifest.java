@@ -100,12 +100,13 @@ final class Manifest {
       return partition.has("end") ? Optional.of(new Partition(partition)) : Optional.empty();
     }
 
-    Partition addPartition(int number, String parent, long start, long end, long bytes) {
+    Partition addPartition(int number, String parent, long start, long end, long bytes, int segments) {
       PropertyTree partition = tree.child(number);
       partition.put("parent", parent);
       partition.put("start", start);
       partition.put("end", end);
       partition.put("bytes", bytes);
+      partition.put("segments", segments);
       return new Partition(partition);
     }
   }
@@ -133,6 +134,11 @@ final class Manifest {
     /** Returns the offset at which the backup ends. The segments may continue beyond it. */
     long endOffset() {
       return tree.getLong("end");
+    }
+
+    /** Returns the number of segment files that the backup tried to save, or 0 if unknown. */
+    long segmentCount() {
+      return tree.has("segments") ? tree.getLong("segments") : 0;
     }
 
     long bytes() {

@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ final class Report {
   private final Path file;
   private final PrintStream out;
   private final PropertyTree fields;
+  private final List<String> warnings = new ArrayList<>();
   private String lastMessage = "";
 
   /** Opens the report file. The restore points that the previous run wrote to it are preserved. */
@@ -48,7 +50,14 @@ final class Report {
     update("waiting", message);
   }
 
+  /** Adds a warning that is reported when the command has succeeded. */
+  void addWarning(String warning) {
+    warnings.add(warning);
+  }
+
   void markSucceeded(String message) {
+    warnings.forEach(this::log);
+    fields.put("warnings", String.join(" ", warnings));
     update("succeeded", message);
   }
 

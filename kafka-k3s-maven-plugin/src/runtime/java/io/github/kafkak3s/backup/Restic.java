@@ -88,11 +88,21 @@ final class Restic {
     run(arguments);
   }
 
-  /** Deletes this cluster's expired snapshots, and checks the structure of the repository. */
+  /**
+   * Deletes this cluster's expired snapshots, and checks the structure of the repository. Retention
+   * counts from each broker's own newest snapshot, so a broker whose backups fail keeps its last
+   * ones.
+   */
   String pruneAndCheck() throws IOException, InterruptedException {
+    List<String> ofRemovedBrokers = Snapshot.expiredIdsOfRemovedBrokers(listSnapshots(), settings);
+    if (!ofRemovedBrokers.isEmpty()) {
+      List<String> arguments = new ArrayList<>(List.of("forget", "--quiet", "--prune"));
+      arguments.addAll(ofRemovedBrokers);
+      runWithLock(arguments);
+    }
     String keep = "--keep-within=" + settings.retention().toHours() + "h";
     String tag = "--tag=" + settings.clusterTag();
-    return runWithLock(List.of("forget", "--quiet", "--prune", tag, "--group-by=tags", keep))
+    return runWithLock(List.of("forget", "--quiet", "--prune", tag, "--group-by=host,tags", keep))
         + runWithLock(List.of("check"));
   }
 

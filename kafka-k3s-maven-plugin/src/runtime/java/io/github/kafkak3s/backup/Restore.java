@@ -1,5 +1,7 @@
 package io.github.kafkak3s.backup;
 
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +45,7 @@ final class Restore {
   private final List<Disk> disks;
   private final Report report;
   private final Restic restic;
+  private final String restoreKey;
   private Ledger ledger;
   private Map<String, String> progress;
 
@@ -51,6 +54,7 @@ final class Restore {
     this.settings = settings;
     this.disks = disks;
     this.report = report;
+    this.restoreKey = Ledger.restoreKey(settings.restoreId());
     this.restic = new Restic(settings, disks);
   }
 
@@ -58,7 +62,7 @@ final class Restore {
     awaitBrokers();
     ledger = Ledger.open(admin, settings);
     progress = ledger.read();
-    if (DONE.equals(progress.get(ledger.restoreKey()))) {
+    if (DONE.equals(progress.get(restoreKey))) {
       report.log("This restore has already run. To repeat it, change restore.before.");
       return;
     }
@@ -91,7 +95,7 @@ final class Restore {
     if (!failures.isEmpty()) {
       throw new BackupException(String.join("\n", failures));
     }
-    ledger.write(Map.of(ledger.restoreKey(), DONE));
+    ledger.write(Map.of(restoreKey, DONE));
   }
 
   private RestorePlan createPlan() throws IOException, InterruptedException {
@@ -116,14 +120,14 @@ final class Restore {
    */
   private boolean restoreUnlessBlocked(RestoredTopic topic, Set<String> blockingGroups)
       throws IOException, ExecutionException, InterruptedException {
-    String key = ledger.restoreKey() + "/" + topic.name();
+    String key = restoreKey + "/" + topic.name();
     String state = progress.get(key);
     if (DONE.equals(state)) {
       return true;
     }
     TopicListing existing = admin.listTopics().namesToListings().get().get(topic.name());
     if (existing != null && state == null) {
-      requireTopicWasNeverLost(existing, topic);
+      skipExistingTopic(existing, topic);
       return true;
     }
     Adoption adoption = new Adoption(admin, topic, disks);
@@ -143,7 +147,9 @@ final class Restore {
     }
     adoption.removeMarkers();
     replicate(topic);
-    ledger.write(Map.of(key, DONE));
+    Uuid id = admin.listTopics().namesToListings().get().get(topic.name()).topicId();
+    ledger.write(Map.of(key, DONE, Ledger.restoredTopicKey(id), settings.restoreId()));
+    topic.gap().ifPresent(gap -> report.addWarning("Topic " + topic.name() + ": " + gap));
     report.log("Restored topic " + topic.name() + " from "
         + String.join(", ", topic.snapshotDescriptions())
         + (topic.snapshotDescriptions().size() > 1
@@ -153,27 +159,45 @@ final class Restore {
   }
 
   /**
-   * Throws an exception unless the restore can safely skip a topic that already exists. This is the
-   * case only if all topics are being restored and the topic has the same id as in the backup,
-   * which means that it was never lost.
+   * Skips a topic that already exists, or throws an exception if that would hide a loss. Only a
+   * restore of all topics may skip a topic: one that was never lost, or one that an earlier,
+   * unfinished restore has created.
    */
-  private void requireTopicWasNeverLost(TopicListing existing, RestoredTopic topic)
-      throws BackupException {
-    if (!settings.topicsToRestore().isEmpty()
-        || !existing.topicId().toString().equals(topic.backedUpTopic().id())) {
+  private void skipExistingTopic(TopicListing existing, RestoredTopic topic)
+      throws BackupException, ExecutionException, InterruptedException {
+    boolean restoresAll = settings.topicsToRestore().isEmpty();
+    String topicKey = Ledger.restoredTopicKey(existing.topicId());
+    String earlierRestore = progress.get(topicKey);
+    if (restoresAll && earlierRestore != null && !progress.containsKey(Ledger.restoreKey(earlierRestore))) {
+      ledger.write(Map.of(topicKey, settings.restoreId()));
+      report.addWarning("Topic " + topic.name() + " keeps the records of the previous attempt.");
+    } else if (restoresAll && wasNeverLost(existing, topic)) {
+      report.log("Topic " + topic.name() + " still exists and is left unchanged.");
+    } else {
       throw new BackupException("A topic " + topic.name() + " exists, and a restore never"
           + " overwrites a topic. Delete it first, or set another name in restore.topics with"
           + " \"as\".");
     }
-    report.log("Topic " + topic.name() + " still exists and is left unchanged.");
+  }
+
+  /**
+   * Returns whether the topic is the one in the backup and reaches the backup's end offsets. The id
+   * alone proves nothing, because a topic keeps its id when its disks are lost.
+   */
+  private boolean wasNeverLost(TopicListing existing, RestoredTopic topic)
+      throws ExecutionException, InterruptedException {
+    if (!existing.topicId().toString().equals(topic.backedUpTopic().id())) {
+      return false;
+    }
+    return Capture.fetchOffsets(admin, topic.partitions(), OffsetSpec.latest()).entrySet().stream()
+        .allMatch(end -> end.getValue() >= topic.endOffset(end.getKey()));
   }
 
   private void create(RestoredTopic topic, Adoption adoption, String key)
       throws IOException, ExecutionException, InterruptedException {
-    if (topic.sources().size() < topic.partitions().size() && !settings.allowsPartialRestore()) {
-      throw new BackupException("Only the partitions " + topic.sources().keySet() + " of "
-          + topic.partitions().size() + " have a backup. To restore the others empty, set"
-          + " restore.allowPartial: true.");
+    if (topic.gap().isPresent() && !settings.allowsPartialRestore()) {
+      throw new BackupException(
+          topic.gap().get() + " To restore it anyway, set restore.allowPartial: true.");
     }
     Config config = adoption.validate();
     for (Disk disk : disks) {

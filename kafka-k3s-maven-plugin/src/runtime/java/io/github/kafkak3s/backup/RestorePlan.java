@@ -33,6 +33,8 @@ final class RestorePlan {
     }
   }
 
+  private static final int MAX_MISSED_BACKUPS = 2;
+
   private final List<Snapshot> candidates = new ArrayList<>();
   private final Map<String, Manifest> manifests = new HashMap<>();
   private final ManifestSource source;
@@ -50,22 +52,29 @@ final class RestorePlan {
         }
       }
     }
+    Set<String> otherTags = snapshots.stream()
+        .map(Snapshot::clusterTag)
+        .filter(tag -> !tag.equals(clusterTag))
+        .collect(Collectors.toCollection(TreeSet::new));
     if (oldest == null) {
-      Set<String> tags = snapshots.stream()
-          .map(Snapshot::clusterTag)
-          .collect(Collectors.toCollection(TreeSet::new));
       throw new BackupException("The repository has no backup of the cluster " + clusterTag
-          + (tags.isEmpty() ? "." : ". Set restore.from to one of " + tags + "."));
+          + (otherTags.isEmpty() ? "." : ". Set restore.from to one of " + otherTags + "."));
     }
     if (candidates.isEmpty()) {
       throw new BackupException("There is no backup before " + before + ". Set restore.before to "
-          + oldest.restorePoint() + " or later.");
+          + oldest.restorePoint() + " or later"
+          + (otherTags.isEmpty() ? "." : ", or set restore.from to one of " + otherTags + "."));
     }
   }
 
   /** Returns the topics that existed at the time of the newest selected snapshot. */
   Set<String> topicNames() throws IOException, InterruptedException {
-    return loadManifest(candidates.get(0)).topicNames();
+    Set<String> names = loadManifest(candidates.get(0)).topicNames();
+    if (names.isEmpty()) {
+      throw new BackupException("The backup of " + candidates.get(0) + " has no topics. Set"
+          + " restore.before to a time before the topics were lost.");
+    }
+    return names;
   }
 
   Manifest.Topic topic(String name) throws IOException, InterruptedException {
@@ -99,6 +108,37 @@ final class RestorePlan {
       }
     }
     return sources;
+  }
+
+  /** Describes the partitions of a topic that have no backup or only an outdated one. */
+  Optional<String> describeGap(String name) throws IOException, InterruptedException {
+    Map<Integer, Source> sources = sources(name);
+    List<String> gaps = new ArrayList<>();
+    int partitionCount = topic(name).partitionCount();
+    if (sources.size() < partitionCount) {
+      gaps.add("Only the partitions " + sources.keySet() + " of " + partitionCount + " have a backup.");
+    }
+    Map<String, List<Integer>> outdated = new TreeMap<>();
+    sources.forEach((number, each) -> {
+      if (isOutdated(each.snapshot)) {
+        outdated.computeIfAbsent(each.snapshot.toString(), key -> new ArrayList<>()).add(number);
+      }
+    });
+    outdated.forEach((snapshot, numbers) ->
+        gaps.add("The last backup of the partitions " + numbers + " is outdated: " + snapshot + "."));
+    return gaps.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", gaps));
+  }
+
+  /**
+   * Returns whether some broker has made several backups after the given one. All brokers use the
+   * same interval, so the backups of the snapshot's broker must have failed since then.
+   */
+  private boolean isOutdated(Snapshot snapshot) {
+    return candidates.subList(0, candidates.indexOf(snapshot)).stream()
+        .collect(Collectors.groupingBy(Snapshot::broker, Collectors.counting()))
+        .values()
+        .stream()
+        .anyMatch(newer -> newer > MAX_MISSED_BACKUPS);
   }
 
   private Manifest loadManifest(Snapshot snapshot) throws IOException, InterruptedException {

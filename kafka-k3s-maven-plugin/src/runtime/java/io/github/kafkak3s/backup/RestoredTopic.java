@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ final class RestoredTopic {
   private final Manifest.Topic saved;
   private final Map<Integer, RestorePlan.Source> sources;
   private final Settings settings;
+  private final Optional<String> gap;
 
   RestoredTopic(String savedName, String name, RestorePlan plan, Settings settings)
       throws IOException, InterruptedException {
@@ -30,6 +32,12 @@ final class RestoredTopic {
     this.saved = plan.topic(savedName);
     this.sources = plan.sources(savedName);
     this.settings = settings;
+    this.gap = plan.describeGap(savedName);
+  }
+
+  /** Describes the partitions that have no backup or only an outdated one, if there are any. */
+  Optional<String> gap() {
+    return gap;
   }
 
   String name() {

@@ -55,6 +55,16 @@ final class Settings {
     return tree.getString("firstBroker");
   }
 
+  /** Returns whether the cluster still has a broker with the given pod name. */
+  boolean hasBroker(String pod) {
+    return tree.child("broker").has(pod);
+  }
+
+  /** Returns the id of the restore of all topics that must complete before the next backup. */
+  Optional<String> awaitedRestoreId() {
+    return Optional.of(tree.getString("awaitRestore")).filter(id -> !id.isEmpty());
+  }
+
   int brokerCount() {
     return (int) tree.getLong("brokers");
   }

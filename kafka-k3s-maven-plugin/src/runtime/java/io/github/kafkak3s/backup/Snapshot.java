@@ -1,5 +1,6 @@
 package io.github.kafkak3s.backup;
 
+import java.util.stream.Collectors;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
@@ -38,6 +39,23 @@ final class Snapshot {
     return snapshots;
   }
 
+  /**
+   * Returns the ids of the snapshots that removed brokers made, and that are older than the
+   * retention period. The period counts back from the cluster's newest snapshot.
+   *
+   * @param snapshots all snapshots in the repository, newest first
+   */
+  static List<String> expiredIdsOfRemovedBrokers(List<Snapshot> snapshots, Settings settings) {
+    List<Snapshot> ofCluster = snapshots.stream()
+        .filter(snapshot -> snapshot.clusterTag.equals(settings.clusterTag()))
+        .collect(Collectors.toList());
+    return ofCluster.stream()
+        .filter(snapshot -> !settings.hasBroker(snapshot.broker)
+            && snapshot.time.plus(settings.retention()).isBefore(ofCluster.get(0).time))
+        .map(Snapshot::id)
+        .collect(Collectors.toList());
+  }
+
   private static Snapshot parse(String object) {
     return new Snapshot(
         firstString(object, "id"),
@@ -59,6 +77,10 @@ final class Snapshot {
   /** Returns the earliest value of {@code restore.before} that selects this snapshot. */
   Instant restorePoint() {
     return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+  }
+
+  String broker() {
+    return broker;
   }
 
   String clusterTag() {

@@ -19,6 +19,10 @@ record BackupSettings(Cluster cluster, Backup backup) {
   ConfigMap forBackup() {
     Map<String, String> settings = commonSettings(backup.clusterTag());
     settings.put("firstBroker", cluster.brokers().get(0).podName());
+    cluster.brokers().forEach(broker -> settings.put("broker/" + broker.podName(), "true"));
+    if (backup.restore().filter(restore -> restore.newNames().isEmpty()).isPresent()) {
+      settings.put("awaitRestore", backup.restoreId().orElseThrow());
+    }
     settings.put("keepHours", Long.toString(backup.spec().retention().toHours()));
     Located.values(backup.spec().value(BackupSpec.EXCLUDE))
         .forEach(pattern -> settings.put("exclude/" + pattern, "true"));

@@ -43,7 +43,7 @@ public final class RestoreSpec extends Fields<RestoreSpec> {
       false,
       "false",
       "Whether to restore a topic even if its retention settings would immediately delete some of"
-          + " the records, or if some of its partitions have no backup.");
+          + " the records, or if some of its partitions have no backup or only an outdated one.");
 
   private RestoreSpec(Values values) {
     super(values);

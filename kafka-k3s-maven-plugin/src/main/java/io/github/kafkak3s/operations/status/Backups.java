@@ -138,15 +138,19 @@ final class Backups {
 
   private Problem diagnoseRestore(BackupJob job) {
     String message = job.reportField("message");
-    return switch (job.state()) {
+    // A killed restore cannot update its report.
+    boolean wasKilled = List.of("running", "waiting").contains(job.state())
+        && context.live().find(job.object()).filter(live -> !PodState.isConditionTrue(live, "Failed")).isEmpty();
+    return switch (wasKilled ? "failed" : job.state()) {
       case "succeeded" ->
         Problem.warning(
                 "The restore is complete, but still declared, so old backups are not pruned")
+            .withEvidence(job.reportField("warnings"))
             .withHelp("remove restore" + CommittedManifests.APPLY_EDIT);
       case "failed" ->
         Problem.error(
                 "The restore has failed. Topics and users are not applied until it is complete")
-            .withEvidence(message)
+            .withEvidence(wasKilled ? "its Job was killed or deleted after: " + message : message)
             .withHelp("remove the cause, and run it again: "
                 + context.kubectlCommand(
                     "delete job --ignore-not-found " + job.object().name()) + "; "

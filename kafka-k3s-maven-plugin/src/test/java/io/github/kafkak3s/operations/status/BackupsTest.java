@@ -57,6 +57,23 @@ class BackupsTest {
   }
 
   @Test
+  void reportsRunningRestoreAsFailedIfItsJobIsGone() throws Exception {
+    String output = status("""
+        changes: {Job/*: null}
+        reports:
+          kafka-0.restore.report: "restoreId=ebb577a9b54c\\nstate=running\\nmessage=Downloading"
+        """);
+    assertContains("error: The restore has failed", output);
+    assertContains("its Job was killed or deleted after: Downloading", output);
+  }
+
+  @Test
+  void showsWarningsOfCompletedRestore() throws Exception {
+    String report = "reports: {kafka-0.restore.report: \"%s\\nwarnings=Topic orders: a gap\"}";
+    assertContains("seen: Topic orders: a gap", status(report.formatted(RESTORED)));
+  }
+
+  @Test
   void advisesRestoreForMissingTopic() throws Exception {
     String output = status("""
         partitions: The cluster has no topics.
