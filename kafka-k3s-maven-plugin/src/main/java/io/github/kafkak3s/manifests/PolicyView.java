@@ -22,7 +22,6 @@ public record PolicyView(ManifestModel bundle) {
   private static final String DNS_NAMESPACE = "kube-system";
   private static final int DNS_PORT = 53;
 
-  /** The labels of the CoreDNS pods of K3s. */
   private static final Map<String, String> DNS_LABELS = Map.of("k8s-app", "kube-dns");
 
   /**
@@ -63,8 +62,7 @@ public record PolicyView(ManifestModel bundle) {
   }
 
   /**
-   * Returns the policy that prevents the pods of all other workloads from connecting to a
-   * workload's port, if any.
+   * Returns the policy, if any, that blocks all other workloads from a port of the given workload.
    */
   public Optional<Block> findBlockForOtherPods(Workload target, int port) {
     return findBlock("ingress", target, "TCP", port, Peer.anyExcept(target));
@@ -189,8 +187,8 @@ public record PolicyView(ManifestModel bundle) {
     }
     YamlNode pods = peer.at("podSelector");
     if (remotePeer.workload().isEmpty()) {
-      // The peer is the cluster DNS. If the policy has no namespace, assume that it is not applied
-      // to kube-system.
+      // The peer is the cluster DNS, which runs in kube-system. Assume that a policy without a
+      // namespace is applied to a different namespace.
       boolean isThere = peer.at("namespaceSelector") == null
           ? namespace.equals(remotePeer.namespace())
           : maySelectNamespace(peer, namespace, remotePeer.namespace());

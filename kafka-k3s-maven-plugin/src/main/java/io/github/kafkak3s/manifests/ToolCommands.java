@@ -32,7 +32,7 @@ public record ToolCommands(
 
   private static final int DEFAULT_PORT = 9092;
 
-  /** The commands for the example cluster used in the documentation. */
+  /** The command builder for the example cluster in the documentation. */
   public static final ToolCommands DOCS_EXAMPLE =
       new ToolCommands("kafka", "kafka-0", KafkaImage.APACHE, "kafka-bootstrap:9092", false, true);
 

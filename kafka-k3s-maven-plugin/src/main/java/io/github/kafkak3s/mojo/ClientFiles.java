@@ -26,7 +26,6 @@ final class ClientFiles {
     this.directory = directory;
   }
 
-  /** Writes the client settings and the pod list. */
   void write() throws LocalException {
     try {
       Path client = directory.resolve(CLIENT_PROPERTIES_FILE);

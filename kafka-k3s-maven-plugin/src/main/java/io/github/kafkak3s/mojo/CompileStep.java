@@ -87,7 +87,6 @@ record CompileStep(
     return module.paths();
   }
 
-  /** Returns whether all environments are compiled. */
   boolean hasAllEnvironments() {
     return environment == null;
   }
@@ -201,7 +200,7 @@ record CompileStep(
     return changes;
   }
 
-  /** Recompiles so that the manifests record the changes the user accepted. */
+  /** Recompiles so that the manifests record the breaking changes that the user accepted. */
   Compilation recompileAccepting(Map<String, String> accepted, Compilation compilation) {
     return accepted.isEmpty()
         ? compilation

@@ -32,7 +32,6 @@ record Console(BuildModule module, FindingText text) {
     return YamlSource.read(paths.base().resolve(name), name, limits, new Findings());
   }
 
-  /** Logs a line at the level that matches a severity. */
   static void print(Log log, Severity severity, String line) {
     switch (severity) {
       case ERROR -> log.error(line);

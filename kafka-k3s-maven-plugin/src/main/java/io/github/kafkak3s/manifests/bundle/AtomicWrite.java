@@ -66,7 +66,7 @@ final class AtomicWrite {
     }
   }
 
-  /** Deletes the remaining temporary files, and then any empty directories created by this run. */
+  /** Deletes the remaining temporary files and the empty directories that this run created. */
   void deleteStagedFiles() {
     List<Path> paths = new ArrayList<>(staged.keySet());
     for (int i = created.size() - 1; i >= 0; i--) {

@@ -19,7 +19,7 @@ public record Bundle(String directory, SortedMap<String, String> files) {
   public static final String KUSTOMIZATION = "kustomization.yaml";
 
   /**
-   * Keeps an unmodifiable copy of the files.
+   * Copies the files into an unmodifiable map.
    *
    * @throws IllegalArgumentException if a name is not a single path segment, or is reserved for
    *     temporary files

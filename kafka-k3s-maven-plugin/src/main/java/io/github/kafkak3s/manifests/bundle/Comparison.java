@@ -24,7 +24,6 @@ public record Comparison(List<Item> files) {
     files = List.copyOf(files);
   }
 
-  /** Returns whether the files on disk match the compiled files exactly. */
   public boolean isClean() {
     return driftedFiles().isEmpty();
   }
@@ -34,7 +33,6 @@ public record Comparison(List<Item> files) {
     return files.stream().filter(item -> item.state() != FileState.UNCHANGED).toList();
   }
 
-  /** Returns how many files need no change. */
   public int unchangedCount() {
     return files.size() - driftedFiles().size();
   }

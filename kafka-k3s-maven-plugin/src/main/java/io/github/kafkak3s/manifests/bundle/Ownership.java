@@ -33,7 +33,6 @@ public final class Ownership {
         || start.startsWith(HEADER + "\r\n");
   }
 
-  /** Returns whether a file name matches the pattern of the plugin's temporary files. */
   static boolean isTemporary(String fileName) {
     return fileName.startsWith(".") && fileName.endsWith(TEMPORARY_FILE_MARKER);
   }

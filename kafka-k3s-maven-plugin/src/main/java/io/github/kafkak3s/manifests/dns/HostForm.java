@@ -47,7 +47,6 @@ public enum HostForm {
     return of(host) == LOOPBACK;
   }
 
-  /** Returns whether a host is an IP address of any form. */
   public static boolean isAddress(String host) {
     return host.indexOf(':') >= 0 || isIpv4(host);
   }

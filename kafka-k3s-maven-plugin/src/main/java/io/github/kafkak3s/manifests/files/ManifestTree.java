@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public final class ManifestTree {
   private static final int MAX_DEPTH = 32;
 
-  /** A depth value that makes {@code visit} skip subdirectories. */
+  /** A depth value that makes the directory scan skip subdirectories. */
   private static final int NO_RECURSION = MAX_DEPTH + 1;
 
   private static final String CHART = "Chart.yaml";
@@ -228,8 +228,8 @@ public final class ManifestTree {
   }
 
   /**
-   * Returns the file system path for a display name, given a directory whose path and display name
-   * are both known. Returns empty if the name is not a valid path.
+   * Converts a display name to a file system path, using a directory whose path and display name
+   * are known as the base. Returns empty if the name is not a valid path.
    */
   private static Optional<Path> path(Path directory, String name, String targetName) {
     try {

@@ -56,8 +56,10 @@ public final class Manifests {
   }
 
   /**
-   * Parses manifests from file contents. See {@link ListedFiles} for the meaning of {@code data}
-   * and {@code ignored}.
+   * Parses manifests from file contents.
+   *
+   * @param data the content of the files that are only inputs to Kustomize generators
+   * @param ignored the files that Git ignores, whether or not they exist
    */
   static ManifestSet parse(
       String directory,

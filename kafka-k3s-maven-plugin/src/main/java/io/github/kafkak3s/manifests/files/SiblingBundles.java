@@ -160,8 +160,8 @@ public final class SiblingBundles {
   }
 
   /**
-   * Returns whether a Flux or Argo CD object deploys a directory. If the configured path has no
-   * manifests of its own, Flux applies all directories below that path.
+   * Returns whether a Flux or Argo CD object deploys a directory. If the configured path contains
+   * no manifests directly, Flux applies all directories below that path.
    */
   private boolean deploysDirectory(Deployer deployer, String directory) {
     if (directories.contains(deployer.path())) {

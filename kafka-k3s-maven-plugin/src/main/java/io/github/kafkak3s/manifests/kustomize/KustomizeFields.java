@@ -107,7 +107,6 @@ record KustomizeFields(Layer layer, ListedFiles files, K8sObject kustomization) 
             isSelecting ? "commonLabels" : ""));
   }
 
-  /** Adds labels or annotations. */
   private void add(YamlNode pairs, FieldSpecs specs) {
     if (pairs instanceof YamlMap map
         && layer.spendBudgetPerObject(pairs, map.entries().size())) {

@@ -177,7 +177,7 @@ final class KustomizeGenerator {
 
   /**
    * Adds the object to the layer, or merges it into an existing object. The name gets a hash suffix
-   * only if none of the object's generators disables the suffix.
+   * unless a generator of the object disables the suffix.
    */
   private void addOrMerge(K8sObject object, boolean isHashed) {
     String behavior = entry.textAt("behavior");

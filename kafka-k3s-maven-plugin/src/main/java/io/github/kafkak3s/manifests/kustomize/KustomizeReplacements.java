@@ -121,7 +121,9 @@ record KustomizeReplacements(Layer layer, ListedFiles files, String directory) {
     }
   }
 
-  /** Returns the source object, and reports an error unless exactly one object matches. */
+  /**
+   * Returns a replacement's source object, and reports an error unless exactly one object matches.
+   */
   private Optional<BuiltResource> findSourceObject(YamlNode source) {
     KustomizeTarget target = new KustomizeTarget(source);
     List<BuiltResource> found = layer.find(target::matchesIdentity);

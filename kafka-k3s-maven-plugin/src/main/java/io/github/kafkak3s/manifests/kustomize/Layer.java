@@ -47,7 +47,6 @@ final class Layer {
     vars.put(entry, source);
   }
 
-  /** Records a source of objects that cannot be read. */
   void addExternal(YamlNode node, String description, Kustomized.External source) {
     notes.markUnresolved(List.of(), node, description);
     notes.external.put(new Unresolved(node.place(), description), source);

@@ -68,7 +68,7 @@ public record ListedFiles(
     return texts.getOrDefault(FileNames.resolve(directory, path.textAt()), "");
   }
 
-  /** Returns the content of a file that {@code find} has located. */
+  /** Returns the content of a file, which must exist. */
   byte[] bytes(String name) {
     return data.containsKey(name)
         ? data.get(name)

@@ -70,8 +70,8 @@ record StrategicMerge(BuiltResource resource, BuildNotes notes) {
   }
 
   /**
-   * Returns whether all list items have the merge key. If an item lacks it, Kustomize may fail,
-   * drop the item or drop the list, so the object is marked as unresolved.
+   * Returns whether all list items have the merge key. If not, marks the object as unresolved,
+   * because Kustomize may then fail, drop the item or drop the whole list.
    */
   private boolean haveKeys(String field, String key, List<YamlNode> items) {
     List<YamlNode> without =

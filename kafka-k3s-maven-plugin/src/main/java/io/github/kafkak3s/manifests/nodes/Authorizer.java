@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /** A Kafka node's authorization settings, as interpreted by {@code StandardAuthorizer}. */
 public record Authorizer(Options options) {
-  /** The config property that names the authorizer class. */
   public static final String CLASS_NAME_PROPERTY = "authorizer.class.name";
 
   /** The config property that allows all access to resources without ACLs. */
@@ -15,7 +14,6 @@ public record Authorizer(Options options) {
   /** The config property that lists the super users, separated by semicolons. */
   public static final String SUPER_USERS = "super.users";
 
-  /** The prefix of user principals. */
   public static final String USER_PREFIX = "User:";
 
   /** The principal of clients that do not authenticate. */

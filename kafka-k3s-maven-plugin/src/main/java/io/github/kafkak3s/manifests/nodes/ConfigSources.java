@@ -145,7 +145,7 @@ final class ConfigSources {
     if (!fileWins) {
       options.addEnvironmentVariables(image::propertyForVariable);
     }
-    // Apache images use their default file only if nothing else is configured.
+    // Add the image defaults. Apache images use them only if nothing else is configured.
     if (image.isApache() ? options.isEmpty() && !mayHaveFile : !fileWins) {
       options.addImageDefaults(image.defaultOptions(catalogue), node.container().envPlace());
     }

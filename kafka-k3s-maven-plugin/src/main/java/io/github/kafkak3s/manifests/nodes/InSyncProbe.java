@@ -19,17 +19,14 @@ public final class InSyncProbe {
 
   private InSyncProbe() {}
 
-  /** Returns the probe command for the given status file. */
   public static List<String> command(String file) {
     return List.of("/bin/sh", "-c", COMMAND.formatted(file));
   }
 
-  /** Returns the JVM option that starts the agent. */
   public static String agentJvmOption(String directory, String properties, String file) {
     return AGENT.formatted(directory) + properties + "," + file;
   }
 
-  /** Returns whether a JVM option starts the agent. */
   public static boolean isAgent(String option) {
     return option.startsWith("-javaagent:") && option.contains(AGENT.substring(AGENT.indexOf("/")));
   }

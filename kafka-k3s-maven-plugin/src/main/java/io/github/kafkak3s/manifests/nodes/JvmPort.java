@@ -79,8 +79,8 @@ public record JvmPort(Owner owner, int number, Variable variable) {
 
   /**
    * Returns whether Kafka's CLI tools also try to open this port when a probe or {@code kubectl
-   * exec} runs them. They do not if the variable is exported by the start script, which they do not
-   * inherit from, or if only the server reads the variable.
+   * exec} runs them. Returns false if the variable is set only by the start script, whose
+   * environment the tools do not inherit, or if only the server reads the variable.
    */
   public boolean isOpenedByTools() {
     return variable.source() != Variable.Source.SCRIPT

@@ -91,7 +91,6 @@ public record KafkaCluster(String namespace, List<KafkaNode> nodes, Optional<Vot
     return nodes.stream().map(KafkaNode::workload).distinct().toList();
   }
 
-  /** Returns the oldest Kafka release that any node runs. */
   public KafkaRelease release() {
     KafkaRelease oldest = nodes.get(0).release();
     for (KafkaNode node : nodes) {

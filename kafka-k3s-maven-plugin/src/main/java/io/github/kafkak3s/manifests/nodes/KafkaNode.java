@@ -130,7 +130,6 @@ public record KafkaNode(
     return resolvedPod.start();
   }
 
-  /** Returns whether the image's own entrypoint starts Kafka. */
   public boolean isStartedByImage() {
     return start().by() == KafkaStart.By.IMAGE;
   }
@@ -192,7 +191,6 @@ public record KafkaNode(
     return roles.contains(Role.CONTROLLER);
   }
 
-  /** Returns whether the node is a dedicated controller. */
   public boolean isDedicatedController() {
     return isController() && !isBroker();
   }
@@ -368,7 +366,6 @@ public record KafkaNode(
     return advertised.isPresent() ? advertised : declared.withDefaults("listeners");
   }
 
-  /** Returns whether a listener is this broker's inter-broker listener. */
   public boolean isInterBrokerListener(NodeListener listener) {
     return isBroker()
         && !listener.isController()

@@ -81,7 +81,6 @@ public record LogDirectory(
         claim -> Quantity.parse(claim.textAt("spec", "resources", "requests", "storage")));
   }
 
-  /** Returns whether the directory is the root of its volume. */
   public boolean isVolumeRoot() {
     return mount.isPresent()
         && mount.get().path().equals(path)

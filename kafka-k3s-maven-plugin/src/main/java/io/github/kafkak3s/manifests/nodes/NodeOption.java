@@ -29,7 +29,6 @@ public record NodeOption(
     OptionOrigin origin,
     Optional<Variable> variable) {
 
-  /** Creates a property that has a default value. */
   static NodeOption ofDefault(String name, String value, Place place, OptionOrigin origin) {
     return new NodeOption(name, ShellText.of(value), value, place, place, origin, Optional.empty());
   }

@@ -35,8 +35,8 @@ import java.util.Optional;
  *   <li>Properties and types of the release: {@link #catalogue}
  * </ul>
  *
- * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use
- * {@code lacks(name)}, not {@code findExplicit(name).isEmpty()}, to prove that a property is unset.
+ * <p>An empty result may mean "unknown", in which case a rule must not report anything. Use {@link
+ * #lacks}, not {@code findExplicit(name).isEmpty()}, to prove that a property is unset.
  */
 public final class Options {
   private final Map<String, NodeOption> facts;
@@ -93,13 +93,11 @@ public final class Options {
     return facts.values();
   }
 
-  /** Returns a property only if it is set explicitly. */
   public Optional<NodeOption> findExplicit(String name) {
     NodeOption fact = facts.get(name);
     return fact != null && fact.isExplicit() ? Optional.of(fact) : Optional.empty();
   }
 
-  /** Returns the first of the given properties that is set explicitly. */
   public Optional<NodeOption> firstExplicit(List<String> names) {
     for (String name : names) {
       if (findExplicit(name).isPresent()) {

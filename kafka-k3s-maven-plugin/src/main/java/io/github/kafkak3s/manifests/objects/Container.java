@@ -106,7 +106,7 @@ public record Container(
     return List.copyOf(words);
   }
 
-  /** Returns the entries of {@code command} and {@code args}, in this order. */
+  /** Returns the entries of {@code command}, followed by the entries of {@code args}. */
   public List<YamlScalar> commandLine() {
     List<YamlScalar> words = new ArrayList<>(commandWords("command"));
     words.addAll(commandWords("args"));

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * them.
  */
 public final class K8sObject {
-  /** The annotation that holds Argo CD sync options. */
   public static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
 
   /**

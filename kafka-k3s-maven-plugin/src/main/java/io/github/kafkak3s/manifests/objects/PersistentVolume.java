@@ -9,7 +9,6 @@ import java.util.Optional;
 public record PersistentVolume(K8sObject object) {
   private static final String CLASS = "storageClassName";
 
-  /** Returns the PersistentVolumes in {@code objects}, in order. */
   public static List<PersistentVolume> of(List<K8sObject> objects) {
     List<PersistentVolume> volumes = new ArrayList<>();
     for (K8sObject object : objects) {

@@ -93,9 +93,8 @@ public record PodIdentity(Workload workload, int index) {
         return name();
       }
     }
-    // The apps.kubernetes.io and statefulset.kubernetes.io prefixes are reserved for Kubernetes.
-    // The labels that it sets are handled above, so any other label with these prefixes is known to
-    // be empty unless the template sets it.
+    // Kubernetes sets no labels with these reserved prefixes other than the two handled above, so
+    // such a label is known to be empty unless the pod template sets it.
     boolean isOfKubernetes =
         key.startsWith("apps.kubernetes.io/") || key.startsWith("statefulset.kubernetes.io/");
     String written = workload.podLabels().getOrDefault(key, "");

@@ -49,7 +49,6 @@ public record Probe(String field, YamlMap node, Place place) {
     return Container.commandWords(node.itemsAt("exec", "command"));
   }
 
-  /** Returns whether this is an exec probe. */
   public boolean isExec() {
     return node.at("exec") != null;
   }

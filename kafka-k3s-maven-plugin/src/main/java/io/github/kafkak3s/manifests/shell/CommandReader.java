@@ -123,7 +123,6 @@ final class CommandReader {
     words.readHereDocuments();
   }
 
-  /** Skips blank lines and comments. */
   private void skipLines() throws SyntaxException {
     for (in.skipWhitespace(); in.peek() == '\n'; in.skipWhitespace()) {
       consumeNewline();

@@ -80,7 +80,7 @@ final class Content {
     return positions.get(index);
   }
 
-  /** Returns the origin of a 1-based line. Out-of-range numbers are clamped. */
+  /** Returns the source location of a 1-based line. Out-of-range line numbers are clamped. */
   private Place placeOfLine(int line) {
     return positions.isEmpty()
         ? UNKNOWN_INPUT.positions.get(0).place()

@@ -6,7 +6,6 @@ import java.util.Deque;
 
 /** The parser's position in a script, and the here-documents that it has yet to read. */
 final class Cursor {
-  /** The character that {@link #peek} returns at the end of input. */
   static final char END = '\0';
 
   private static final int MAX_DEPTH = 200;

@@ -24,8 +24,8 @@ import java.util.Map;
  */
 final class Interpreter {
   /**
-   * The number of times that the simulation runs a loop body. Afterwards, the variables that the
-   * body changed are treated as unknown, and so are the files that still changed in the last round.
+   * The number of simulated iterations if a loop's iteration count is unknown. Variables that
+   * change in any iteration, and files that change in the last iteration, become unknown.
    */
   private static final int ROUNDS = 3;
 

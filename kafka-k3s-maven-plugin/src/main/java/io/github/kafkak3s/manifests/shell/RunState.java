@@ -14,7 +14,6 @@ import java.util.TreeMap;
 
 /** The mutable state that all parts of the interpreter share during one script run. */
 final class RunState {
-  /** The default value of {@code IFS}. */
   static final String DEFAULT_IFS = " \t\n";
 
   /** Variables that shells set themselves. */
@@ -40,16 +39,15 @@ final class RunState {
   /** The subshell nesting depth. Exiting a subshell does not end the container. */
   int subshellDepth;
 
-  /** The pipeline nesting depth. */
   int pipelineDepth;
 
   /** The nesting depth of {@code if} and loop conditions. */
   int conditionDepth;
 
   /**
-   * The result that the most recent shell test would have if the Kafka disk were unformatted. The
-   * value is {@code UNKNOWN} unless that test checked for {@code meta.properties} and its actual
-   * result is unknown.
+   * The result that the most recent shell test would have if the Kafka disk were unformatted. This
+   * is set only for a test for {@code meta.properties} whose actual result is unknown; otherwise
+   * the value is {@code UNKNOWN}.
    */
   TriState onNewDisk = TriState.UNKNOWN;
 
@@ -221,7 +219,6 @@ final class RunState {
     return name;
   }
 
-  /** Writes to the current standard output. */
   void write(Content content) {
     if (state.out != null && content.length() > 0) {
       Content before = state.files.getOrDefault(state.out, Content.EMPTY);
@@ -272,7 +269,6 @@ final class RunState {
     return mounted == null ? Content.unknown(position()) : Content.of(mounted);
   }
 
-  /** Returns the exported variables. */
   SortedMap<String, ShellText> environment(ShellState state) {
     SortedMap<String, ShellText> environment = new TreeMap<>();
     for (Map.Entry<String, ShellVariable> each : state.variables.entrySet()) {

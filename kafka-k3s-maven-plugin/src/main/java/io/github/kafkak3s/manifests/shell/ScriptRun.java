@@ -14,10 +14,10 @@ import java.util.SortedMap;
  * @param starts the programs that become the main process: those started with {@code exec}, and
  *     long-running servers such as Kafka's start script; more than one if an unknown condition
  *     selects between them
- * @param environment the exported variables at the end of the script; each entry of {@code starts}
- *     has its own copy
- * @param files the files written by the script, by path; an unknown directory is rendered by
- *     {@link ShellText#toString}
+ * @param environment the exported variables at the end of the script; each main process has its own
+ *     copy
+ * @param files the files written by the script, by path; an unknown directory is rendered by {@link
+ *     ShellText#toString}
  * @param commands the programs invoked, in order
  * @param unresolved the unsupported constructs, in order
  * @param mayHaveUnknownVariables whether unsupported code may have set variables that are not in

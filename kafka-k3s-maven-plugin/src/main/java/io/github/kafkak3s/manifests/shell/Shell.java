@@ -24,7 +24,6 @@ public final class Shell {
    */
   private final Map<String, Script> parses = new HashMap<>();
 
-  /** Returns whether a text is a valid shell variable name. */
   public static boolean isName(String text) {
     return !text.isEmpty()
         && Cursor.isNameStart(text.charAt(0))

@@ -13,7 +13,6 @@ import java.util.function.Function;
  * that both branches can be simulated.
  */
 final class ShellState {
-  /** An unknown exit status. */
   static final int UNKNOWN = -1;
 
   /** An exit status that is known to be nonzero. */

@@ -40,7 +40,6 @@ public final class ShellText {
     return text.isPresent() ? of(text.get()) : UNKNOWN;
   }
 
-  /** Returns an entirely unknown text. */
   public static ShellText unknown() {
     return UNKNOWN;
   }

@@ -207,7 +207,7 @@ public record BrokerDetector(
     return hasWord(name, BROKER_NAME_WORDS);
   }
 
-  /** Returns whether an image belongs to another program, such as ZooKeeper or Kafka Connect. */
+  /** Returns whether an image name indicates another program, such as ZooKeeper or Connect. */
   static boolean namesOtherProgram(ImageRef image) {
     return namesOtherProgram(lastSegment(image));
   }

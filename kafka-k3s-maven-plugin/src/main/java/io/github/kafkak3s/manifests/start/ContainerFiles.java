@@ -27,7 +27,7 @@ import java.util.Optional;
 public record ContainerFiles(
     Map<String, ConfigFile> configs, Map<String, LocatedText> texts, List<Mount> unknownMounts) {
 
-  /** Reads the mounts of a container. */
+  /** Collects the files that a container's volume mounts provide. */
   static ContainerFiles of(
       PodIdentity pod,
       Container container,

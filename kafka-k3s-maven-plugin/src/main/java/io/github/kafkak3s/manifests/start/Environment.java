@@ -36,7 +36,6 @@ public final class Environment {
     return variable == null ? Optional.empty() : variable.value();
   }
 
-  /** Returns whether a variable is definitely not set. */
   public boolean lacks(String name) {
     return complete && !variables.containsKey(name);
   }

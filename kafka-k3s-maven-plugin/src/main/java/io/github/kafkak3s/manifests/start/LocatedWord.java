@@ -14,19 +14,19 @@ public record LocatedWord(ShellText text, Place place) {
     return text.valueIfKnown();
   }
 
-  /** Returns the word with unknown parts left out. */
+  /** Returns the word without its unknown parts, for use in messages. */
   public String displayName() {
     return text.renderWithPlaceholder("");
   }
 
-  /** Returns the substring from an index, which must be in a known part. */
+  /** Returns the rest of the word from an index, which must be in a known part. */
   LocatedWord substringFrom(int index) {
     String rest = text.renderWithPlaceholder("\0").substring(index);
     return new LocatedWord(
         rest.indexOf('\0') < 0 ? ShellText.of(rest) : ShellText.unknown(), place);
   }
 
-  /** Returns the base name of the word as a path, or an empty string if it is unknown. */
+  /** Returns the last path segment of the word, or an empty string if it is unknown. */
   String program() {
     String shown = text.renderWithPlaceholder("\0");
     String last = shown.substring(shown.lastIndexOf('/') + 1);

@@ -101,7 +101,6 @@ public record ProcessLaunch(
     return Optional.empty();
   }
 
-  /** Returns whether the whole command could be analyzed. */
   public boolean isFullyAnalyzed() {
     return kind != Kind.UNKNOWN && unresolved.isEmpty();
   }

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 class RealShellsTest {
-  /** The number of scripts that each shell runs. */
   private static final int SCRIPTS = Integer.getInteger("kafka-k3s.shells.scripts", 40);
 
   private static final long SEED = Long.getLong("kafka-k3s.shells.seed", 1);
@@ -126,8 +125,8 @@ class RealShellsTest {
     for (String name : names) {
       ShellText claim = simulatedValues.get(name);
       String truth = realValues.get(name);
-      // If the real shell has no such value, the simulation must not claim to know one. Otherwise
-      // the simulated value must match the real value.
+      // The simulated value must match the real value. If the variable or file does not exist in
+      // the real shell, the simulated value must be at least partly unknown.
       boolean holds = claim != null
           && (truth == null
               ? !requireExactMatch && !claim.isKnown()

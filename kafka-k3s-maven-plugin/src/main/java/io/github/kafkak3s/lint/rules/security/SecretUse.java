@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Determines whether anything in a bundle uses a Secret. If that is uncertain, the Secret counts as
- * used.
+ * Determines whether anything in a bundle uses a Secret. A Secret counts as used if the analysis is
+ * inconclusive.
  */
 record SecretUse(ManifestModel bundle, K8sObject secret) {
   /** Programs that move or list files without interpreting their content. */

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 public final class SecretVolumes {
   private SecretVolumes() {}
 
-  /** Returns whether a volume contains files of a Secret. */
   static boolean isSecret(Workload workload, String volume) {
     return !secretNamesIn(workload, volume).isEmpty();
   }

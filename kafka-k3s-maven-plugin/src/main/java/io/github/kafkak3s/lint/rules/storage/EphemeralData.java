@@ -44,8 +44,7 @@ public final class EphemeralData implements ClusterRule {
   }
 
   /**
-   * Reports Kafka nodes that have no persistent volume at all, among those that use a custom image
-   * and whose roles are unknown.
+   * Reports Kafka nodes that use a custom image, have unknown roles and mount no persistent volume.
    */
   private static void checkCustomImages(Reporter reporter, KafkaCluster cluster) {
     for (KafkaNode node : cluster.nodesWithUnknownRoles()) {

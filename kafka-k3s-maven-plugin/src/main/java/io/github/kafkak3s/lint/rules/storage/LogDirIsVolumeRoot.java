@@ -29,8 +29,8 @@ public final class LogDirIsVolumeRoot implements TemplateRule {
   private static final Pattern PIPE_CONSUMER = Pattern.compile("xargs .*\\brm.*|(ba)?sh");
 
   /**
-   * Words that show that a command does not delete {@code lost+found}: programs that never delete
-   * files, and {@code find} operators that exclude a name.
+   * Tokens that indicate that a command does not delete {@code lost+found}: programs that never
+   * delete files, and {@code find} operators that exclude a name.
    */
   private static final Set<String> NON_DELETING_WORDS =
       Set.of("chmod", "chown", "ls", "!", "-not", "-prune");

@@ -43,7 +43,6 @@ public final class NetworkFilesystem implements TemplateRule {
    */
   record NetworkVolume(Place place, String description) {}
 
-  /** Returns the network filesystem that a log directory is on, if any. */
   static Optional<NetworkVolume> find(ManifestSet set, KafkaNode node, LogDirectory directory) {
     List<PersistentVolume> bound = directory.boundVolumes(set.objects(), node.podName());
     if (!bound.isEmpty()) {

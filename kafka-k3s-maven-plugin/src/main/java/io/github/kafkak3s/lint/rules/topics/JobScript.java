@@ -50,7 +50,6 @@ record JobScript(String text, ScriptRun run) {
     return run.commands().stream().anyMatch(JobScript::mayModifyCluster);
   }
 
-  /** Returns whether the script may wait in a loop. */
   boolean mayWaitInLoop() {
     return LOOP.matcher(text).find() || !run.isFullyAnalyzed();
   }

@@ -21,7 +21,7 @@ final class RefusedCall {
 
   private RefusedCall() {}
 
-  /** The reason why a call fails, and how to fix it. */
+  /** An error in a {@code kafka-topics} call, with advice on how to fix it. */
   record Problem(String message, String help) {}
 
   /**
