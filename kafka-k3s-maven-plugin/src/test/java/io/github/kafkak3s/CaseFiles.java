@@ -21,7 +21,6 @@ public final class CaseFiles {
 
   private CaseFiles() {}
 
-  /** Returns the root directory of the Git repository. */
   public static Path repository() {
     return Path.of("..").toAbsolutePath().normalize();
   }

@@ -26,7 +26,6 @@ public final class PageFiles {
 
   private PageFiles() {}
 
-  /** Returns the example files from all ecosystem tool pages. */
   public static Map<String, String> ofEcosystemTools() throws IOException {
     Map<String, String> files = new TreeMap<>();
     for (String page : ECOSYSTEM_PAGES) {

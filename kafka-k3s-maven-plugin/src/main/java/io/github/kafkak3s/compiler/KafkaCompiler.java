@@ -18,11 +18,11 @@ import java.util.Optional;
  *
  * <pre>
  * kafka.yaml
- *   │ KafkaFileReader   parses one cluster per environment
- *   │ KeptDefaults      selects the defaults of each cluster's committed bundle
- *   │ Rendering         resolves the cluster and renders its manifests
- *   │ ExtraManifests    adds the user's own manifests
- *   │ Environments      combines the findings, notes and images of all clusters
+ *   │ KafkaFileReader     parses one cluster per environment
+ *   │ DefaultsSelector    selects the defaults of each cluster's committed bundle
+ *   │ RenderedCluster     resolves the cluster and renders its manifests
+ *   │ ExtraManifests      adds the user's own manifests
+ *   │ CompilationBuilder  combines the findings, notes and images of all clusters
  *   ▼
  * deploy/&lt;cluster&gt;/
  * </pre>
@@ -88,7 +88,7 @@ public final class KafkaCompiler {
   }
 
   private static String nameOf(Path base, Path file) {
-    // On Windows, a file on another drive has no relative path.
+    // Keep the absolute path of a file on another Windows drive, which has no relative path.
     boolean reachable = Objects.equals(base.getRoot(), file.getRoot());
     String name = (reachable ? base.relativize(file) : file).toString();
     return name.replace(file.getFileSystem().getSeparator(), "/");

@@ -22,7 +22,6 @@ final class Overlaps {
    */
   private final Map<String, List<String>> claims = new LinkedHashMap<>();
 
-  /** Adds the objects of one bundle. */
   void add(String directory, List<Object> trees) {
     Set<String> own = new TreeSet<>();
     for (Object tree : trees) {

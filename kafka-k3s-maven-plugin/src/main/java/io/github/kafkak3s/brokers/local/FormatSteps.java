@@ -62,7 +62,8 @@ record FormatSteps(
    * Returns an empty list if the pod does not use the check or it cannot run locally.
    */
   private List<String> emptyDiskCheckCommand(KafkaNode node, Path file) {
-    // The check needs a separate address for each controller in order to distinguish them.
+    // Run the check only if each controller has its own address, because the check identifies the
+    // controllers by address.
     boolean canAsk = settings.hasOwnAddresses() && !settings.singleNode();
     String policy = file.resolveSibling("format.policy").toString();
     return canAsk && node.format().guard() == FormatCommand.Guard.CONTROLLERS

@@ -156,8 +156,8 @@ public final class RunDirectory implements AutoCloseable {
     for (Path entry : entries) {
       if (Files.isRegularFile(entry.resolve(MARKER_FILE), LinkOption.NOFOLLOW_LINKS)
           && !Files.isSymbolicLink(entry)) {
-        // This entry is a subdirectory of a multi-cluster run. Claim it before deleting it, which
-        // fails if it is still in use.
+        // This entry is a subdirectory of a multi-cluster run. Lock it before deleting it; locking
+        // fails if that cluster is still running.
         claim(entry).close();
       }
       delete(entry);

@@ -60,7 +60,7 @@ final class LostDisks {
       context.recorder().replicas().values().stream()
           .limit(1)
           .forEach(each -> planDiskLoss(each.all()));
-      // Prefer the active controller, which is killed anyway.
+      // Prefer the active controller for the disk loss, because its pod is killed anyway.
       planDiskLoss(model.voters().stream()
           .sorted(Comparator.comparing(each -> !each.equals(context.recorder().leader())))
           .toList());
@@ -69,8 +69,8 @@ final class LostDisks {
   }
 
   /**
-   * Chooses as many of the given pods as the cluster can tolerate losing disks on, and plans their
-   * disk loss. Does nothing if an existing plan already covers that many of these pods.
+   * Plans a disk loss for as many of the given pods as the cluster tolerates. Does nothing if a
+   * planned disk loss already includes that many of these pods.
    */
   private void planDiskLoss(List<String> pods) {
     List<String> chosen = new ArrayList<>();

@@ -75,7 +75,6 @@ final class Outage {
     }
   }
 
-  /** Returns the duration of the outage so far, in ms. */
   long durationMillis() {
     return end - begin;
   }

@@ -24,7 +24,6 @@ public record Prediction(
     Optional<Boolean> model,
     Optional<Boolean> observed,
     String measurement) {
-  /** Returns whether both a prediction and an observation exist. */
   public boolean isCompared() {
     return model.isPresent() && observed.isPresent();
   }

@@ -89,7 +89,6 @@ public record Rehearsal(
         : Verdict.HOLDS;
   }
 
-  /** Returns the duration of the rehearsal, in ms. */
   public long duration() {
     return steps.stream().mapToLong(StepResult::to).max().orElse(0);
   }

@@ -66,7 +66,7 @@ final class TopicSetup implements StepActions {
     Optional<List<Topics>> settings = Topics.of(context.cluster(), Optional.empty());
     createDefaultTopic(settings);
     for (Topics each : settings.orElse(List.of())) {
-      // Do not retry the default settings if they have already failed.
+      // Skip the default replication settings if creating a topic with them has already failed.
       boolean isTried = context.topics().isEmpty() && each.name().equals(Topics.DEFAULT);
       if (!isTried && !hasTopicWithSettings(each)) {
         createTopicLike(each);

@@ -165,7 +165,6 @@ public record Cluster(
     return metrics().flatMap(Metrics::exporter).isPresent();
   }
 
-  /** Returns whether any user authenticates with a password. */
   public boolean hasPasswords() {
     return security.isPresent() && security.get().hasPasswords();
   }

@@ -13,7 +13,6 @@ import java.util.Optional;
 public record Metrics(MetricsSpec spec) {
   public static final String PORT_NAME = "metrics";
 
-  /** The Kafka user that the exporter authenticates as. */
   public static final String USER = "exporter";
 
   /** Returns the exporter image, or empty if the exporter is disabled. */

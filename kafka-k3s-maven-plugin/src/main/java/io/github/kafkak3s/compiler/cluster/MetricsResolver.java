@@ -87,7 +87,6 @@ record MetricsResolver(Findings findings) {
     return Optional.of(new User(Metrics.USER, false, permissions, Map.of(), Optional.empty()));
   }
 
-  /** Returns whether the metrics exporter needs a Kafka user to authenticate as. */
   static boolean hasUser(KafkaSpec spec) {
     return spec.value(KafkaSpec.AUTHENTICATION) != Authentication.NONE
         && spec.find(KafkaSpec.METRICS)

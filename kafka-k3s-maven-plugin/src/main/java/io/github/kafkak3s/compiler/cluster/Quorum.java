@@ -58,7 +58,6 @@ record Quorum(
     return controllers.stream().map(Voter::toString).collect(Collectors.toSet());
   }
 
-  /** Returns the quorum properties for a pod. */
   Map<String, String> options(String pod, boolean isController) {
     Map<String, String> options = new LinkedHashMap<>();
     if (!isDynamic) {

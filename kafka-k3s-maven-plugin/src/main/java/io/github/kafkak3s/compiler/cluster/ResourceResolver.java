@@ -34,7 +34,7 @@ record ResourceResolver(PoolSpec pool, Findings findings) {
   private static final int MAX_HEAP = 6144;
 
   /**
-   * The CPU amount from which a value is assumed to lack its unit, such as {@code 250} instead of
+   * CPU amounts of this size or larger are assumed to lack a unit, such as {@code 250} instead of
    * {@code 250m}.
    */
   private static final Quantity TOO_MANY_CORES = Quantity.of("100");

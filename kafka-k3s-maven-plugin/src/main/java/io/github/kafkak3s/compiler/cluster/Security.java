@@ -44,7 +44,6 @@ public record Security(
         && (listener.authentication() == Authentication.OAUTH || listener.requiresPassword());
   }
 
-  /** Returns whether any user authenticates with a password. */
   public boolean hasPasswords() {
     return authentication == Authentication.SCRAM_SHA_512 && !users.isEmpty();
   }

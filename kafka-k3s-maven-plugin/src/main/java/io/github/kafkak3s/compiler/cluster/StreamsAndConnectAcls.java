@@ -43,7 +43,7 @@ final class StreamsAndConnectAcls {
       permissions.add(new Permission("write", TOPIC, topic));
     }
     permissions.add(new Permission("read", GROUP, groupId));
-    // Each sink connector has its own consumer group.
+    // Use a prefix pattern, because each sink connector has its own consumer group.
     permissions.add(new Permission("read", GROUP, "connect-*"));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, "connect-cluster-" + groupId));
     permissions.add(new Permission("write", TRANSACTIONAL_ID, groupId + "-*"));

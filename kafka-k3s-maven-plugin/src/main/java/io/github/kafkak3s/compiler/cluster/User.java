@@ -37,7 +37,6 @@ public record User(
       this(false, operation, resource, pattern, "*");
     }
 
-    /** Returns whether this is a deny rule or is limited to one host. */
     boolean isRestricted() {
       return isDenied || !host.equals("*");
     }

@@ -21,7 +21,6 @@ interface Downgrade {
 
   default void downgradeConfigMap(ConfigMap map, Pool pool) {}
 
-  /** Modifies an object that does not belong to a pool. */
   default void downgradeOtherObject(HasMetadata object) {}
 
   static PodSpec podSpecOf(StatefulSet set) {

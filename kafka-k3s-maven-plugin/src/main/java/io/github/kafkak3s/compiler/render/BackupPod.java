@@ -60,8 +60,8 @@ final class BackupPod {
         Volumes.configMapVolume("program", ProgramRenderer.configMapName(cluster, Program.BACKUP)),
         MountPaths.PROGRAM);
     addReadOnlyVolume(Volumes.emptyDirVolume("tools", "128Mi"), TOOLS);
-    // restic uses the temporary directory for the repository index and for the data that it is
-    // uploading.
+    // Provide a large temporary directory, because restic stores the repository index and pending
+    // uploads there.
     addVolume(Volumes.emptyDirVolume("tmp", "4Gi"), MountPaths.TMP);
     backup
         .spec()

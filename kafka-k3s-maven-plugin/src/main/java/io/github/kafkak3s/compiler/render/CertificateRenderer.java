@@ -30,7 +30,6 @@ public final class CertificateRenderer {
     return render(cluster, security, security.secretName(), cluster.name(), spec);
   }
 
-  /** Renders a user's client certificate. */
   static GenericKubernetesResource renderUserCertificate(
       Cluster cluster, Security security, String user) {
     Map<String, Object> spec = new LinkedHashMap<>(Map.of("usages", List.of("client auth")));

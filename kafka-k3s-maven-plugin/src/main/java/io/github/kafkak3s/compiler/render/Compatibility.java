@@ -46,8 +46,8 @@ public interface Compatibility {
   }
 
   /**
-   * Returns whether the values that patches give to variables such as {@code KAFKA_OPTS} are
-   * appended to the values in the container's command.
+   * Returns whether a patched value of a variable such as {@code KAFKA_OPTS} is appended to the
+   * value that the container's command sets.
    */
   default boolean appendsPatchedVariables() {
     return true;

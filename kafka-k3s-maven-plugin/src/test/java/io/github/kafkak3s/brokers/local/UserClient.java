@@ -41,7 +41,6 @@ public record UserClient(Properties options) {
     return write(topic, text, Map.of());
   }
 
-  /** Produces a record in a transaction. */
   public String transact(String topic, String text, String id) throws InterruptedException {
     return write(topic, text, Map.of("transactional.id", id));
   }

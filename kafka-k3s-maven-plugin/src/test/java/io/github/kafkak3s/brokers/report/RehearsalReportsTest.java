@@ -104,7 +104,7 @@ class RehearsalReportsTest {
   Stream<DynamicTest> jsonMatchesSchema() throws IOException {
     Schema schema = schema();
     return all().entrySet().stream()
-        .filter(each -> !each.getKey().equals("nasty")) // Its negative times violate the schema.
+        .filter(each -> !each.getKey().equals("nasty")) // This case has invalid negative times.
         .map(each -> dynamicTest(each.getKey(), () -> {
           String text = RehearsalJson.write(each.getValue());
           assertEquals(List.of(), schema.validate(text, InputFormat.JSON));

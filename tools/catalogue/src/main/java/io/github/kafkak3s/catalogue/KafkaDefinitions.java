@@ -35,7 +35,7 @@ final class KafkaDefinitions {
     if (!exists(owner)) {
       return Optional.empty();
     }
-    boolean asMethod = hasMethod(owner, "configDef"); // The method exists up to Kafka 4.2.
+    boolean asMethod = hasMethod(owner, "configDef"); // Removed after Kafka 4.2.
     return Optional.of(
         (ConfigDef) (asMethod ? call(owner, "configDef", null) : field(owner, "CONFIG_DEF")));
   }

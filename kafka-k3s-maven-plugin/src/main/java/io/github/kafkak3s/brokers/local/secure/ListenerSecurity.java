@@ -118,7 +118,6 @@ record ListenerSecurity(
         : ClientCertificate.NONE;
   }
 
-  /** Returns whether clients are authenticated. */
   boolean isAuthenticated() {
     return isSasl() || acceptsClientCertificate();
   }

@@ -41,7 +41,7 @@ public final class TestCredentials implements AutoCloseable {
   /** The user name and certificate common name of an authenticated test client without ACLs. */
   public static final String UNAUTHORIZED = "kafka-k3s-unauthorized";
 
-  /** The value that stands for certificate authentication in the provisioner's state file. */
+  /** The value that denotes certificate authentication in the provisioner's state file. */
   public static final String MUTUAL_TLS = "mutual-tls";
 
   private static final String PASSWORDS_NOT_IN_BUNDLE =
@@ -144,7 +144,6 @@ public final class TestCredentials implements AutoCloseable {
         .isPresent();
   }
 
-  /** Returns whether a listener authenticates clients. */
   public boolean isAuthenticated(String listener) {
     return findClientListener(listener)
         .filter(ListenerSecurity::isAuthenticated)
