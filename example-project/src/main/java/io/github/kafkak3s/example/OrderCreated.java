@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 public record OrderCreated(String orderId, String customerId, long totalCents, Instant at) {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,64}");
 
-  /** Validates the IDs and the total. */
   public OrderCreated {
     if (!ID.matcher(orderId).matches() || !ID.matcher(customerId).matches()) {
       throw new IllegalArgumentException("order " + orderId + " of customer " + customerId);

@@ -106,7 +106,7 @@ class ScalingE2E {
       Wait.until("the mover copies", () -> moverLog().contains("move ballast"));
       assertTrue(files.liveBytes(FOURTH_BROKER, "") < share * 0.9, "the move is already complete");
       assertStatusShows(" or more at 300.0 KiB/s per broker");
-      // A move must not make Argo CD or Flux report the Deployment as unhealthy.
+      // Expect a finished rollout, or Argo CD and Flux would report a replica move as unhealthy.
       testCluster
           .namespace()
           .kubectl("rollout", "status", "deployment/kafka-provision", "--timeout=10s");

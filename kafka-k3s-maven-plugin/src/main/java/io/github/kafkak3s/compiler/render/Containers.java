@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * with {@code kubectl exec} would inherit the broker's heap size within the same memory limit.
  */
 public final class Containers {
-  /** The {@code env} binary, used to set variables for the server process only. */
+  /** The {@code env} binary, which sets variables for the Kafka server process only. */
   static final String ENV = "/usr/bin/env";
 
   private static final Pattern NON_G1_COLLECTOR =

@@ -82,7 +82,6 @@ public final class ExporterRenderer {
 
   private ExporterRenderer() {}
 
-  /** Returns the name of the Deployment. */
   public static String name(Cluster cluster) {
     return cluster.name() + "-" + NAME;
   }

@@ -21,10 +21,8 @@ public final class Labels {
   static final Map<String, String> NAMESPACE_LABELS =
       Map.of("app.kubernetes.io/managed-by", "kafka-k3s");
 
-  /** The label of the provisioner pod. */
   public static final String PROVISION = "kafka-k3s/provision";
 
-  /** The label of the metrics exporter pod. */
   static final String EXPORTER = "kafka-k3s/exporter";
 
   /** The label of the pods that back up, prune and restore. */
@@ -59,7 +57,6 @@ public final class Labels {
     return labels;
   }
 
-  /** Returns the labels of a pool's pods. */
   static Map<String, String> poolPodLabels(Cluster cluster, Pool pool) {
     Map<String, String> labels = commonLabels(cluster);
     labels.put(POOL, pool.name());
@@ -90,7 +87,6 @@ public final class Labels {
     return Map.of(KafkaCluster.LABEL, cluster.name());
   }
 
-  /** Returns the selector for a pool's pods. */
   static LabelSelector poolSelector(Cluster cluster, Pool pool) {
     return toLabelSelector(matchLabelsWith(cluster, POOL, pool.name()));
   }

@@ -28,7 +28,7 @@ record PatchedVariables(boolean addsLists, Findings findings) {
   private static final Map<String, String> LIST_SEPARATORS =
       Map.of("KAFKA_OPTS", " ", "CLASSPATH", ":");
 
-  /** The kafka.yaml field that controls each variable of the {@code kafka} container. */
+  /** The kafka.yaml field that controls each environment variable of the Kafka container. */
   private static final Map<String, String> FIELDS =
       Map.of("KAFKA_OPTS", "jvmOptions", "KAFKA_HEAP_OPTS", "heap", "KAFKA_LOG4J_OPTS", "logging");
 

@@ -35,7 +35,7 @@ public final class Probes {
    */
   private static final int MAX_MINUTES = 10_080;
 
-  /** The status file that the readiness agent writes. */
+  /** The file to which the readiness agent writes the broker's readiness. */
   private static final String READINESS = MountPaths.TMP + "/readiness";
 
   private Probes() {}
@@ -70,7 +70,6 @@ public final class Probes {
     return tcpProbe(portName(cluster, pool), 5, 2, 3);
   }
 
-  /** Returns the JVM option that loads the readiness agent. */
   public static String readinessAgentJvmOption() {
     return InSyncProbe.agentJvmOption(
         MountPaths.CONFIG,

@@ -9,7 +9,6 @@ import java.util.Map;
 
 /** Renders the ConfigMap of a {@link Program}, which holds only the jar and its digest. */
 public final class ProgramRenderer {
-  /** The annotation with the SHA-256 of the jar. */
   public static final String SHA_256 = "kafka-k3s/jar-sha256";
 
   private ProgramRenderer() {}

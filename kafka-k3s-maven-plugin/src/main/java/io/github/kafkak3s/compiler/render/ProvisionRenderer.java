@@ -57,7 +57,6 @@ public final class ProvisionRenderer {
     return name(cluster) + (part == 0 ? "" : "-" + (part + 1));
   }
 
-  /** Returns the name of the ConfigMap with the provisioner jar. */
   static String programName(Cluster cluster) {
     return ProgramRenderer.configMapName(cluster, Program.PROVISION);
   }

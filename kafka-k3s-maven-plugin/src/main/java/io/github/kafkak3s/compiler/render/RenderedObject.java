@@ -11,7 +11,6 @@ import java.util.Map;
  * @param tree the object as maps, lists and scalars; quantities are strings
  */
 public record RenderedObject(String fileName, Map<String, Object> tree) {
-  /** Returns the object as YAML. */
   public String text() {
     StringBuilder comment = new StringBuilder();
     ProgramRenderer.fileHeaderComment(tree)

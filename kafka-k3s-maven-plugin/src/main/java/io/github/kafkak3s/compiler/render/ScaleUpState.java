@@ -35,7 +35,6 @@ final class ScaleUpState {
     addInternalTopics(cluster, text);
   }
 
-  /** Appends the replication factors of Kafka's internal topics. */
   static void addInternalTopics(Cluster cluster, StringBuilder text) {
     Map<String, String> options = cluster.brokers().get(0).options();
     appendReplicationLine(

@@ -85,7 +85,6 @@ final class ClusterSecrets {
         .formatted(cluster.namespace(), nodeSecretName(), CA);
   }
 
-  /** Returns the manifest of the CA Secret. */
   String generateManifest(Authority authority) throws GeneralSecurityException {
     return renderSecret(caSecretName(), TLS, certificateAndKeyEntries(authority.identity()));
   }
@@ -122,7 +121,6 @@ final class ClusterSecrets {
     return names;
   }
 
-  /** Returns whether the named Secret holds a user's password. */
   boolean hasPassword(String name) {
     return security.authentication() == Authentication.SCRAM_SHA_512
         && !name.equals(security.secretName());

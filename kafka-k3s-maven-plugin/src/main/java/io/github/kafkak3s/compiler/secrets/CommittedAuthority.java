@@ -72,7 +72,7 @@ public record CommittedAuthority(Path file, boolean isInUse, boolean isNew) {
     return new CommittedAuthority(file, false, true);
   }
 
-  /** Writes the certificate of a new CA. */
+  /** Writes the certificate of a new CA to the file that is committed. */
   void write(X509Certificate certificate) throws IOException, GeneralSecurityException {
     Files.createDirectories(file.getParent());
     Files.writeString(file, Identity.toPem(certificate));

@@ -27,7 +27,7 @@ import java.util.Optional;
  * client's namespace may not exist yet or may belong to another team.
  */
 public record UserCertificates(Cluster cluster) {
-  /** The directory at which clients mount their Secret. */
+  /** The path at which clients mount their Secret. */
   private static final String MOUNT_PATH = "/etc/kafka-client/";
 
   /** The key under which cert-manager writes the private key and the certificate as one file. */

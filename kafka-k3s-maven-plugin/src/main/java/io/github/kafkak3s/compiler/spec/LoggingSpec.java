@@ -30,7 +30,6 @@ public final class LoggingSpec extends Fields<LoggingSpec> {
     super(values);
   }
 
-  /** Returns the level of the root logger. */
   public String root() {
     return value(ROOT);
   }

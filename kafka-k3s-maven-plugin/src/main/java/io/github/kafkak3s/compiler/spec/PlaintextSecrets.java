@@ -87,7 +87,6 @@ public final class PlaintextSecrets {
     return text.isBlank() || text.matches(REFERENCE);
   }
 
-  /** Reports the named value as a plaintext secret. */
   public static void report(String name, Place place, Findings findings) {
     findings.add(
         PLAIN_SECRET,

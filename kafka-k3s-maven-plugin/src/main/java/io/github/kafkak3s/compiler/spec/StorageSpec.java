@@ -4,7 +4,6 @@ import io.github.kafkak3s.core.kubernetes.Quantity;
 
 /** The {@code storage} section of a pool, which describes the volumes of each pod. */
 public final class StorageSpec extends Fields<StorageSpec> {
-  /** The allowed values of {@code logDir}. */
   public static final String LOG_DIR_PATTERN =
       "\\.|[A-Za-z0-9_][A-Za-z0-9._-]*(/[A-Za-z0-9_][A-Za-z0-9._-]*){0,4}(<id>)?";
 

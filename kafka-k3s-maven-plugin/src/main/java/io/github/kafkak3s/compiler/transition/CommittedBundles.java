@@ -94,7 +94,6 @@ public final class CommittedBundles {
     return new CommittedBundles(output, name, others, accepted, sources, true);
   }
 
-  /** Returns whether new bundles adopt all current defaults that do not restart pods. */
   public boolean isRenewed() {
     return isRenewed;
   }
@@ -144,7 +143,6 @@ public final class CommittedBundles {
     return List.copyOf(names);
   }
 
-  /** Returns a directory's display name for findings. */
   String name(String directory) {
     return name + "/" + directory;
   }

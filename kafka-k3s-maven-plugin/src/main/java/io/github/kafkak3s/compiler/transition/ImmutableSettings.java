@@ -26,7 +26,6 @@ record ImmutableSettings(ClusterFacts before, ClusterFacts after, BreakingChange
 
   private static final String FACTOR = "default.replication.factor";
 
-  /** Kafka's internal topics, by the prefix of their config properties. */
   private static final Map<String, String> INTERNAL = internalTopicsByPrefix();
 
   private static Map<String, String> internalTopicsByPrefix() {

@@ -39,7 +39,6 @@ public final class Findings {
     return errors;
   }
 
-  /** Returns whether any error has been added. */
   public boolean hasErrors() {
     return errors > 0;
   }

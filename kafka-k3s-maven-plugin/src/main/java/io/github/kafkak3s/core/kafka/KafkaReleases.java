@@ -42,7 +42,7 @@ public final class KafkaReleases {
    * numbers.
    */
   public enum Threshold {
-    /** The release with the oldest known property removals. It predates all property catalogues. */
+    /** The earliest release for which the plugin records removed properties. */
     OLDEST_REMOVALS("3.0"),
     /** The entrypoint of Confluent's image supports KRaft mode (Confluent Platform 7.4). */
     KRAFT_IN_CONFLUENT("3.4"),

@@ -26,12 +26,10 @@ public enum SecurityProtocol {
     return isEncrypted ? isSasl ? SASL_SSL : SSL : isSasl ? SASL_PLAINTEXT : PLAINTEXT;
   }
 
-  /** Returns whether this protocol uses TLS. */
   public boolean isEncrypted() {
     return this == SSL || this == SASL_SSL;
   }
 
-  /** Returns whether clients authenticate by SASL. */
   public boolean isSasl() {
     return this == SASL_PLAINTEXT || this == SASL_SSL;
   }

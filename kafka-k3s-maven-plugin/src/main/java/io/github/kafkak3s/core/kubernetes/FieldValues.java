@@ -83,7 +83,6 @@ public final class FieldValues {
     private static final TypeConstraints NONE =
         new TypeConstraints(List.of(), List.of(), List.of(), List.of());
 
-    /** Returns whether at least one field must be set. */
     public boolean requiresAnyField() {
       return !exactlyOneOf.isEmpty()
           || !atLeastOneOf.isEmpty()

@@ -48,7 +48,6 @@ public abstract sealed class YamlNode permits YamlMap, YamlList, YamlScalar {
     return withSamePointer(new YamlScalar(file, line, column, "", false, 0));
   }
 
-  /** Returns an empty mapping at this node's location. */
   public final YamlMap emptyMap() {
     return withSamePointer(new YamlMap(file, line, column, Map.of()));
   }

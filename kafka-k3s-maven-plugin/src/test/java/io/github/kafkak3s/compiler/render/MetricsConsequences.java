@@ -157,7 +157,7 @@ class MetricsConsequences {
     }
   }
 
-  /** Performs a rolling update from the last pod to the first. */
+  /** Restarts the pods one at a time, from the last to the first. */
   private static void performRollingUpdate(LocalCluster cluster, MetricsLab lab) throws Exception {
     for (int pod = cluster.pods().size() - 1; pod >= 0; pod--) {
       LocalPod each = cluster.pods().get(pod);

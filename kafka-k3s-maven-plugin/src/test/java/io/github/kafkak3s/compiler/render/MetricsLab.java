@@ -174,7 +174,6 @@ final class MetricsLab implements AutoCloseable {
     }
   }
 
-  /** Waits until a query has a result. */
   void await(String expression) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!query(expression).contains("\"value\"")) {
@@ -195,7 +194,6 @@ final class MetricsLab implements AutoCloseable {
     begin = System.nanoTime();
   }
 
-  /** Waits until an alert fires. */
   void awaitAlert(String name) throws InterruptedException {
     String firing = "ALERTS{alertstate=\"firing\",alertname=\"" + name + "\"}";
     await(firing);

@@ -70,12 +70,10 @@ final class ApiServer {
     });
   }
 
-  /** Adds an update request. */
   void update(String name, Map<String, Object> old, Map<String, Object> object) {
     addRequest(name, "UPDATE", "", old, object, Map.of());
   }
 
-  /** Adds a delete request. */
   void delete(String name, Map<String, Object> old) {
     addRequest(name, "DELETE", "", old, null, Map.of());
   }

@@ -74,12 +74,10 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
     Golden.check(file, joinLines(before) + END + joinLines(after) + END + actualOutput);
   }
 
-  /** Returns the bundles before the change. */
   List<Bundle> compileBeforeChange() throws IOException {
     return compile("before.yaml", LineEdits.apply(smallest, before), List.of());
   }
 
-  /** Returns the bundles after the change. */
   List<Bundle> compileAfterChange() throws IOException {
     return compileAfterChange(compileBeforeChange());
   }
@@ -100,7 +98,6 @@ record TransitionCase(Path file, List<String> before, List<String> after, String
     return compile("before.yaml", LineEdits.apply(smallest, before), compileAfterChange(), rules);
   }
 
-  /** Returns this case with the admission policy enabled. */
   TransitionCase withPolicy() {
     return withReplacedText("  version:", "  validatingAdmissionPolicy: true\n  version:");
   }
