@@ -19,6 +19,7 @@ final class RunBudget {
   private int depth;
   private long work;
 
+  /** Thrown when a limit is exceeded. */
   static final class Exhausted extends RuntimeException {
     private static final long serialVersionUID = 1;
 
