@@ -16,7 +16,7 @@ public record GeneratedOutputPolicy(String field, String help, boolean isIgnored
   /** The default: the rule treats generated manifests like any others. */
   public static final GeneratedOutputPolicy DEFAULT = new GeneratedOutputPolicy("", "", false);
 
-  /** Reads these settings from a row of the rule table. */
+  /** Reads the policy from the attributes of a row in the rule table. */
   static GeneratedOutputPolicy of(Map<String, String> attributes) {
     return new GeneratedOutputPolicy(
         attributes.getOrDefault("yaml-field", ""),

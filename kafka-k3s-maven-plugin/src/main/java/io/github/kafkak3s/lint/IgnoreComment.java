@@ -51,7 +51,7 @@ record IgnoreComment(String file, int line, int column, int targetLine, String t
       if (isAlone && line >= target) {
         target = line + linesToNextNonComment(text, end + 1);
       }
-      // Consecutive comment lines all apply to the same line, so they reuse its number.
+      // Consecutive comment lines share one target line, which is therefore computed only once.
       comments.add(new IgnoreComment(file, line, column, isAlone ? target : line, rest.strip()));
       at = end < 0 ? -1 : text.indexOf(MARKER, end);
     }

@@ -50,7 +50,6 @@ public record LintReport(
     proofs = List.copyOf(proofs);
   }
 
-  /** Returns a copy that contains only the errors. */
   public LintReport errors() {
     List<Finding> errors =
         findings.stream().filter(each -> each.severity() == Severity.ERROR).toList();

@@ -28,7 +28,6 @@ import java.util.function.Function;
  * causes.
  */
 final class Linter {
-  /** The maximum number of related source locations that one finding lists. */
   private static final int MAX_RELATED = 20;
 
   private static final Comparator<ObjectFinding> BY_FINDING =

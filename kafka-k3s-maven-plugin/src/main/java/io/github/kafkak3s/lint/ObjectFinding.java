@@ -41,19 +41,16 @@ record ObjectFinding(
     this(finding, about, "", object, written, finding.place(), Optional.empty(), "");
   }
 
-  /** Returns a copy that wraps a different finding. */
   ObjectFinding with(Finding newFinding) {
     return new ObjectFinding(
         newFinding, valueName, host, object, sourceObject, place, canonicalFinding, key);
   }
 
-  /** Returns a copy that is about the given host name. */
   ObjectFinding withHost(String name) {
     return new ObjectFinding(
         finding, valueName, name, object, sourceObject, place, canonicalFinding, key);
   }
 
-  /** Returns a copy with its fingerprint key computed. */
   ObjectFinding withFingerprintKey() {
     return new ObjectFinding(
         finding,

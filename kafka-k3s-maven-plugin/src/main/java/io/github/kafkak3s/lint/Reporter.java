@@ -130,7 +130,6 @@ public final class Reporter {
       return with(finding.withFix(Optional.of(edit)));
     }
 
-    /** Adds a related source location. */
     public FindingBuilder related(Place location, String text) {
       related.add(new Related(location, text));
       return this;

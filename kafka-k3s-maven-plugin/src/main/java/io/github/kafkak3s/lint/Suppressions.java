@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
  * finding, and reports the unused ones as KK0009.
  */
 final class Suppressions {
-  /** The name of the suppression annotation. */
   static final String ANNOTATION = "kafka-k3s/ignore";
 
   private final LocalDate today;

@@ -39,7 +39,10 @@ final class Answers {
    */
   private static final int SHORT_TIMEOUT_MILLIS = 5_000;
 
-  /** Kafka returns every property of a topic, so one response for all could fill the heap. */
+  /**
+   * Limits each DescribeConfigs request, because Kafka returns every property of each topic and a
+   * single response for all topics could fill the heap.
+   */
   private static final int TOPICS_PER_REQUEST = 200;
 
   private final Admin admin;
@@ -66,8 +69,8 @@ final class Answers {
     Map<String, TopicDescription> topics =
         resultsOfExistingTopics(admin.describeTopics(names).topicNameValues());
     Map<String, String> options = describeConfigOverrides(List.copyOf(names));
-    // This request needs the active controller, like the quorum request. If both fail, the
-    // partitions that were listed show that the broker itself responds.
+    // Ignore a failure to list reassignments, which needs the active controller. The partitions are
+    // still printed, which shows that the broker itself responds.
     Map<TopicPartition, PartitionReassignment> moving =
         resultOrEmpty(reassignments).orElse(Map.of());
     StringBuilder text = new StringBuilder(topics.isEmpty() ? "The cluster has no topics.\n" : "");

@@ -78,7 +78,6 @@ public final class BareNode {
     return options;
   }
 
-  /** Returns the node's loopback address. */
   public String address() {
     return address;
   }

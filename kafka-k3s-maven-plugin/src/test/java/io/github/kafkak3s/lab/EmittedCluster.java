@@ -189,7 +189,6 @@ public final class EmittedCluster implements AutoCloseable {
     return bundle;
   }
 
-  /** Returns the bundle's objects of the given kind. */
   public List<YamlNode> objects(String kind) {
     return bundle.files().values().stream()
         .map(EmittedCluster::read)
@@ -269,7 +268,6 @@ public final class EmittedCluster implements AutoCloseable {
     return options;
   }
 
-  /** Returns the directory that represents a pod's volume. */
   public Path volume(String pod) throws IOException {
     Path volumes = machine.directory().resolve(pod).resolve("volumes");
     return Files.createDirectories(volumes).resolve("data");

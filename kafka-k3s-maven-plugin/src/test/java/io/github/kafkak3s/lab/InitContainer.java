@@ -95,7 +95,6 @@ public final class InitContainer {
     }
   }
 
-  /** Waits until the script exits. */
   public BareNode.ProcessResult await() throws IOException, InterruptedException {
     if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IllegalStateException("the script is still running:\n" + log());

@@ -31,7 +31,6 @@ public final class Kustomize {
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl")));
   }
 
-  /** Runs {@code kubectl kustomize} on a directory. */
   public static Output build(Path directory) throws IOException, InterruptedException {
     Path work = Files.createTempDirectory("kustomize");
     Path out = work.resolve("out");

@@ -31,7 +31,6 @@ public final class LabBundles {
   /** The Kafka release that the kafka.yaml files of the test cases specify. */
   public static final String RELEASE = "4.3.1";
 
-  /** The names of the standard test cases. */
   static final List<String> ALL =
       List.of("one-combined", "three-combined", "dedicated-3-3", "jbod");
 
@@ -86,9 +85,6 @@ public final class LabBundles {
     return directories.stream();
   }
 
-  /**
-   * Returns the directory of the bundle that is compiled from the documentation on ecosystem tools.
-   */
   public static Path ecosystemToolsBundle() throws IOException {
     return compile(
         CaseFiles.forkDirectory("lab-bundles").resolve("companions"), PageFiles.ofEcosystemTools());

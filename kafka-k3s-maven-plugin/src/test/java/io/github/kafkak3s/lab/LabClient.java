@@ -157,13 +157,11 @@ public final class LabClient implements AutoCloseable {
     sendRequest("alter-broker", "", option, value);
   }
 
-  /** Sets a topic config. */
   void alterTopic(String name, String option, String value)
       throws IOException, InterruptedException {
     sendRequest("alter-topic", name, option, value);
   }
 
-  /** Produces one record of the given size. */
   void produceLarge(String topic, int bytes) throws IOException, InterruptedException {
     sendRequest("produce-large", topic, Integer.toString(bytes));
   }
@@ -209,7 +207,6 @@ public final class LabClient implements AutoCloseable {
     return requestConfigs("controller", Integer.toString(id));
   }
 
-  /** Returns the effective config of a topic. */
   public Map<String, Option> topicOptions(String name) throws IOException, InterruptedException {
     return requestConfigs("topic-options", name);
   }

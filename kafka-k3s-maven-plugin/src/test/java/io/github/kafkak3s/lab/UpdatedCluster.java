@@ -153,7 +153,6 @@ public final class UpdatedCluster implements AutoCloseable {
     assertEquals(Optional.empty(), pod.start());
   }
 
-  /** An action to run while a pod is down. */
   public interface WhileDown {
     void run() throws Exception;
   }

@@ -43,7 +43,7 @@ class AdviceTest {
   private static final String FROZEN_MIN_ISR_RULE = "KK3507";
 
   /**
-   * The rules for which at least one test case must apply the help text. Without this list, a
+   * The rules whose help text must be applied in at least one test case. Without this list, a
    * reworded help text could silently stop being tested.
    */
   private static final List<String> RULES_WITH_TESTED_HELP = List.of("""

@@ -73,7 +73,7 @@ public final class RuleCases {
     return mutations;
   }
 
-  /** Returns the manifests of every {@code bad-…} and {@code good-…} case, by file name. */
+  /** Returns the manifests of every {@code bad-…} and {@code good-…} case, as one map per case. */
   public static List<SortedMap<String, String>> texts() throws IOException {
     List<SortedMap<String, String>> texts = new ArrayList<>();
     for (String id : ids()) {

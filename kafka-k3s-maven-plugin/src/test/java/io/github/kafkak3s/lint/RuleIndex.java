@@ -14,7 +14,6 @@ import java.util.List;
 public final class RuleIndex {
   private RuleIndex() {}
 
-  /** Returns a rule's id as a link to its page. */
   public static String link(Rule rule) {
     return "[" + rule.id() + "](" + rule.pageFileName() + ")";
   }

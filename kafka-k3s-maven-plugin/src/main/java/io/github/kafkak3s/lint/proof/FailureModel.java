@@ -153,7 +153,6 @@ record FailureModel(
     });
   }
 
-  /** Returns the number of pods in each group. */
   int[] sizes() {
     int[] sizes = new int[podGroups.size()];
     for (int kind = 0; kind < sizes.length; kind++) {

@@ -88,7 +88,7 @@ public record Topics(String name, int replicas, int minIsr) {
       }
       least.add(number.get());
     }
-    // No values were collected if the controllers are in another bundle. Otherwise use the highest
+    // The list is empty if the controllers are in another bundle. Otherwise use the highest
     // min.insync.replicas, which is the worst case for writes and does not affect reads or
     // durability.
     return least.isEmpty()

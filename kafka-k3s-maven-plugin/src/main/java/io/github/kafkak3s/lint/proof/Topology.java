@@ -26,7 +26,6 @@ record Topology(
     long[] zoneConflicts,
     List<Cap> nodeCaps,
     List<Cap> zoneCaps) {
-  /** An unlimited count. */
   static final int UNLIMITED = Integer.MAX_VALUE;
 
   /**

@@ -6,7 +6,6 @@ import io.github.kafkak3s.core.diagnostics.Texts;
 public final class Markup {
   private final StringBuilder out = new StringBuilder();
 
-  /** Starts an XML document. */
   public static Markup xml() {
     Markup xml = new Markup();
     xml.out.append("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");

@@ -41,7 +41,6 @@ final class HeapSize {
     return explicitSize(options, MAX_SIZE_OPTIONS);
   }
 
-  /** Returns the initial heap size in whole MiB. */
   static OptionalLong initialSize(String options) {
     return explicitSize(options, INITIAL_SIZE_OPTIONS);
   }

@@ -89,7 +89,6 @@ public final class NoExec implements TemplateRule {
     };
   }
 
-  /** Returns whether a command is the last command of a script. */
   static boolean isLast(LocatedText script, Command command) {
     List<String> lines = script.text().lines().stream()
         .map(line -> line.renderWithPlaceholder("").strip())

@@ -24,7 +24,6 @@ final class ConfluentEntrypoint {
     return node.image() == KafkaImage.CONFLUENT && node.isStartedByImage();
   }
 
-  /** Returns whether the Confluent entrypoint starts the node in KRaft mode. */
   static boolean startsKraft(KafkaNode node) {
     boolean isZooKeeper = !node.release().has(Threshold.KRAFT_ONLY)
         && !node.environment().lacks("KAFKA_ZOOKEEPER_CONNECT");

@@ -323,8 +323,8 @@ public final class ExternalAccessMismatch implements LintRule {
 
   /**
    * Returns whether a listener's advertised address may work for external clients. Also returns
-   * true if an inter-broker listener is advertised as localhost. KK5002 already reports such
-   * addresses, as it does bare pod names.
+   * true if an inter-broker listener is advertised as localhost, because KK5002 already reports
+   * that case, as well as bare pod names.
    */
   private static boolean mayWorkForExternalClients(
       ManifestModel bundle, KafkaNode node, NodeListener listener) {

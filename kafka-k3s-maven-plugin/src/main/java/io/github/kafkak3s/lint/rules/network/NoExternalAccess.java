@@ -35,7 +35,6 @@ public final class NoExternalAccess implements LintRule {
     }
   }
 
-  /** Returns the Services that select the brokers of a cluster. */
   static List<Service> findBrokerServices(ManifestModel bundle, KafkaCluster cluster) {
     return cluster.brokers().stream()
         .map(KafkaNode::workload)

@@ -65,8 +65,8 @@ public final class NodePortRange implements LintRule {
   }
 
   /**
-   * Returns the NodePort Service access to a listener whose node port differs from the advertised
-   * port. Returns empty if any access to the listener may match that port.
+   * Returns the listener's NodePort Service access if its node port differs from the advertised
+   * port. Returns empty if any Service or route of the listener may use the advertised port.
    */
   private static Optional<ExternalAccess> findAccessWithMismatchedPort(
       NodeListener listener, int advertised, List<ExternalAccess> accesses) {

@@ -40,7 +40,7 @@ record CheckedOption(KafkaNode node, NodeOption setting, OptionStatus status) {
             && (!node.image().isKnown() || fact.value().filter(String::isBlank).isPresent());
         if (fact.isExplicit() && !isNone) {
           OptionStatus status = catalogue.status(OptionKind.BROKER, fact.name(), file);
-          // Accept properties that were removed in Kafka 3.0 if the image is older than that.
+          // Accept a property that Kafka 3.0 removed if the node runs an older Kafka release.
           boolean isThere = status.isRead()
               || status.status() == Status.REMOVED && node.isBefore(Threshold.OLDEST_REMOVALS);
           if (!isThere) {

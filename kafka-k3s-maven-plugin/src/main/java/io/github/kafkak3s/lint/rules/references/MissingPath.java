@@ -213,8 +213,8 @@ public final class MissingPath implements LintRule {
   }
 
   /**
-   * Returns whether a start script may write a file. Any program that is not known to be harmless
-   * is assumed to write it.
+   * Returns whether a start script may write a file. Assumes that any program may write it, except
+   * for the image entrypoints and a few known programs such as {@code mkdir}.
    */
   private static boolean mayBeWritten(KafkaNode node, String path) {
     for (ContainerRun container : node.runs()) {

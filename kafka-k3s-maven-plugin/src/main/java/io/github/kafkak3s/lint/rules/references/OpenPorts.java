@@ -98,7 +98,6 @@ public final class OpenPorts {
     return true;
   }
 
-  /** Formats the names and ports of a node's listeners for use in a message. */
   public static String describeListenerPorts(KafkaNode node) {
     return node.listeners().stream()
         .map(each -> each.name() + " " + each.bind().port())
