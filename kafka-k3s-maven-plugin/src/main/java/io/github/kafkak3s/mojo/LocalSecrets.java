@@ -75,7 +75,6 @@ record LocalSecrets(
         path, cluster, isNew ? committedCa.assumingNoSecretsExist() : committedCa);
   }
 
-  /** Returns the directory as printed on the console. */
   String displayName() {
     return module.paths().displayPath(path);
   }

@@ -55,7 +55,6 @@ record PomConfiguration(MavenProject project, String pluginKey) {
     return project.getPlugin(pluginKey) != null;
   }
 
-  /** Returns whether the POM has an execution with the given id. */
   boolean hasExecution(String executionId) {
     return execution(executionId).isPresent();
   }

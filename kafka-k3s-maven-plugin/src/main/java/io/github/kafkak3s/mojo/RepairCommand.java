@@ -50,7 +50,6 @@ final class RepairCommand {
         cwd, ordinary ? directory : directory.resolve(file.getFileName()));
   }
 
-  /** Quotes a shell argument if necessary. */
   static String quoteIfNeeded(String argument) {
     return argument.matches("[\\w./:=,@%+~-]+") ? argument : '"' + argument + '"';
   }

@@ -89,7 +89,6 @@ public class FormingConsequences {
         begin);
   }
 
-  /** Returns the pod of the active controller. */
   private static String leader(EmittedCluster cluster) throws Exception {
     LabClient client = cluster.connectAs(cluster.plainClient(9092));
     return "kafka-" + client.awaitQuorum(THREE.size(), THREE.size()).leader();

@@ -135,7 +135,7 @@ final class ProvisionMoveCases {
     start(ORDERS, CACHE, "added 3", SLOW).killAfter("move ");
     start(List.of("--apply"), ORDERS, CACHE, "added 3", SLOW).awaitExit(0);
     assertCacheIsWritableDuringItsCopy();
-    // The cap of min.insync.replicas must be removed even from a topic that is not declared.
+    // The temporary min.insync.replicas override must be removed even from an undeclared topic.
     start(ORDERS, "added 3").awaitExit(0);
     assertBalanced();
     assertNoThrottlesOrMarks();

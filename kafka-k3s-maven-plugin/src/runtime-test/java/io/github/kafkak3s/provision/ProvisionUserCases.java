@@ -56,7 +56,7 @@ final class ProvisionUserCases {
   private final Path directory;
   private final LocalCluster cluster;
 
-  /** Every password that was ever declared, by user. */
+  /** Every password that was ever declared, keyed by user name. */
   private final Map<String, byte[]> passwords = new TreeMap<>();
 
   private final List<String> secrets = new ArrayList<>();

@@ -54,7 +54,7 @@ final class ControllerFile {
     return controllerAddresses().get(pod);
   }
 
-  /** Returns the addresses of the other controllers, by pod name. */
+  /** Returns the addresses of the other controllers, keyed by pod name. */
   Map<String, String> otherControllerAddresses() {
     Map<String, String> others = controllerAddresses();
     others.remove(pod);

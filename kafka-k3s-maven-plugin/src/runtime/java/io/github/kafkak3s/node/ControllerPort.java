@@ -88,7 +88,7 @@ final class ControllerPort {
     }
   }
 
-  /** Queries all other controllers in parallel, and waits until each has answered or timed out. */
+  /** Queries all other controllers in parallel, and waits until each has replied or timed out. */
   Map<String, Answer> queryOtherControllers() {
     Map<String, CompletableFuture<Answer>> asked = new TreeMap<>();
     others.forEach((pod, address) ->

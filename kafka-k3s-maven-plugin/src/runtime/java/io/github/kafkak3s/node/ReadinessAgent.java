@@ -48,7 +48,7 @@ public final class ReadinessAgent {
         }
         isReady = reason.isEmpty();
       } catch (IOException e) {
-        // The write is retried after the pause.
+        // Ignore the error, because the next poll writes the status file again.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;

@@ -95,7 +95,7 @@ final class DesiredState {
     return new DesiredState(lines);
   }
 
-  /** Returns the items of a kind, in order. */
+  /** Returns the items of a kind, in file order. */
   List<Item> itemsOfKind(String kind) {
     List<Item> found = new ArrayList<>();
     for (Item item : items) {

@@ -28,7 +28,10 @@ import org.apache.kafka.common.config.ConfigResource;
 final class MinIsrCaps {
   private static final String SAVED_PREFIX = Integer.MAX_VALUE + ":";
 
-  /** The original value of a topic that has no override of its own. */
+  /**
+   * The value that is saved as the original if the topic had no {@code min.insync.replicas}
+   * override.
+   */
   private static final String INHERITED = "0";
 
   private final Map<String, String> declared = new HashMap<>();
@@ -64,7 +67,10 @@ final class MinIsrCaps {
     return !originals.isEmpty();
   }
 
-  /** Caps the minimum of each topic that is about to get new replicas, if necessary. */
+  /**
+   * Lowers {@code min.insync.replicas}, if necessary, for each topic that is about to get new
+   * replicas.
+   */
   void set(DynamicConfigs configs, Plan plan) throws ExecutionException, InterruptedException {
     Map<String, Integer> factors = new TreeMap<>();
     for (Partition partition : plan.moves().keySet()) {

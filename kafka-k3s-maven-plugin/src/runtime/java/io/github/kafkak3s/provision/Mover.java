@@ -139,8 +139,8 @@ final class Mover {
    */
   private boolean superviseRunningMoves(Admin admin, Layout layout, Set<Integer> stopped)
       throws ExecutionException, InterruptedException {
-    // A copy to a broker that stays down would block all other moves. Without the mover's
-    // throttles, the reassignment belongs to another tool and is left alone.
+    // Cancel reassignments to a broker that stays down, because they would block all other moves.
+    // If the mover has set no throttles, another tool started them, so leave them alone.
     Set<Integer> unavailable =
         throttles.areSet() && !shouldWaitForBrokers(stopped) ? stopped : Set.of();
     reassignments.cancelObsolete(

@@ -96,7 +96,7 @@ final class PlacementGoals {
     return removed;
   }
 
-  /** Returns the limit copying to this many bytes per second per receiving broker. */
+  /** Returns the replication throttle for each receiving broker, in bytes per second. */
   long throttle() {
     return throttle;
   }

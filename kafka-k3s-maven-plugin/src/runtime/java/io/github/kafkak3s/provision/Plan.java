@@ -84,7 +84,10 @@ final class Plan {
         .collect(Collectors.toList());
   }
 
-  /** Returns the partitions that cannot move. The list is complete only if there are no moves. */
+  /**
+   * Returns the partitions that cannot move, keyed by obstacle. The result is complete only if this
+   * batch has no moves.
+   */
   Map<Obstacle, List<TopicPartition>> obstacles() {
     return obstacles;
   }

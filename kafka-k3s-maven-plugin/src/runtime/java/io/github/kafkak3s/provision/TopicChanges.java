@@ -142,7 +142,8 @@ final class TopicChanges {
       desired.put(MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(replicas));
     }
     if (MinIsrCaps.isCapped(actual)) {
-      // Removing the cap would block writes during a copy. The mover removes it afterwards.
+      // Leave min.insync.replicas alone while the mover has lowered it, because raising it would
+      // block writes until the new replicas are in sync. The mover restores the value afterwards.
       desired.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
       actual.remove(MIN_IN_SYNC_REPLICAS_CONFIG);
     }

@@ -49,7 +49,6 @@ public record BaseCommit(Map<String, String> environment) {
   private static final String HEADS = "refs/heads/";
   private static final Pattern COMMIT = Pattern.compile("(?!0+$)[0-9a-f]{40,64}");
 
-  /** Returns whether this build runs in CI. */
   public boolean isCiBuild() {
     return find().isPresent()
         || CI_VARIABLES.stream()

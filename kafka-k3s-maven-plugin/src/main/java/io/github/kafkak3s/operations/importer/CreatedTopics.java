@@ -48,7 +48,7 @@ final class CreatedTopics {
   private static final Set<String> SELECTOR_OPTIONS =
       Set.of("--bootstrap-server", "--zookeeper", "--command-config", "--topic");
 
-  /** The words that identify commands whose changes to topics or settings are not imported. */
+  /** The commands that change topics or settings in ways that are not imported. */
   private static final List<String> OTHER_COMMANDS = List.of(
       "kafka-topics --alter", "kafka-topics --delete", "kafka-configs --alter", "rpk topic create");
 
@@ -75,7 +75,10 @@ final class CreatedTopics {
     return created.topics;
   }
 
-  /** Assigns a command to a cluster by its bootstrap server, or else by its namespace. */
+  /**
+   * Returns whether a command targets the given cluster, judging by its bootstrap server or else by
+   * its namespace.
+   */
   private static boolean isFor(KafkaCluster cluster, TopicCall call, ManifestModel bundle) {
     List<KafkaCluster> targets =
         bundle.clusters().stream().filter(each -> !call.targetsOtherCluster(each, bundle)).toList();
@@ -89,7 +92,7 @@ final class CreatedTopics {
     for (String command : OTHER_COMMANDS) {
       String[] words = command.split(" ", -1);
       ContainerScript.findCommandsContaining(bundle.set(), workload, words).stream()
-          // UserCalls imports the users that these commands create.
+          // Skip the commands that create SCRAM users, because those users are imported separately.
           .filter(call -> !call.text().contains("SCRAM-SHA-"))
           .forEach(call -> remarks.accept(
               "Could not be evaluated, please compare: a call of %s, %s."

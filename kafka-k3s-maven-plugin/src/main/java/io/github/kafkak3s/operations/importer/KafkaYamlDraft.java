@@ -75,7 +75,6 @@ final class KafkaYamlDraft {
     return here;
   }
 
-  /** Attaches a comment to a path. */
   void addComment(String text, List<String> path) {
     if (!text.isEmpty()) {
       remarks.computeIfAbsent(path, about -> new ArrayList<>()).add(Texts.escapeInvisible(text));

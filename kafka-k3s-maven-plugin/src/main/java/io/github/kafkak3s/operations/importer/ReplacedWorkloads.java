@@ -141,8 +141,8 @@ final class ReplacedWorkloads {
 
   private void markVolumes(KafkaNode node, Set<K8sObject> shared) {
     Workload workload = node.workload();
-    // Do not report ConfigMap volumes as omitted, because the ConfigMaps themselves are reported.
-    // The keys of a shared ConfigMap are not reported, so its volume is.
+    // Skip ConfigMap volumes, because omitted ConfigMap keys are reported instead. Those keys are
+    // not reported if another workload shares the ConfigMap, so report the volume in that case.
     workload.volumes().stream()
         .filter(volume -> volume.at("configMap") != null)
         .filter(volume -> shared.stream().noneMatch(object ->
@@ -209,8 +209,8 @@ final class ReplacedWorkloads {
   private boolean isCarriedOver(Variable variable, List<NodeOption> options) {
     String name = variable.name();
     Optional<String> value = variable.value();
-    // A downward API variable that no manifest refers to is read by another program, such as an
-    // agent.
+    // If no manifest refers to a downward API variable, assume that another program, such as an
+    // agent, reads it, and report it as omitted.
     Pattern reference = Pattern.compile("\\$[({]?" + Pattern.quote(name) + "\\b");
     boolean describesPod = variable.source() == Variable.Source.POD
         || variable.source() == Variable.Source.FIELD
@@ -270,7 +270,8 @@ final class ReplacedWorkloads {
         .filter(this::isRead)
         .forEach(key -> fields.consume(key.scalar()));
     if (object.is("Service")) {
-      // Kubernetes assigned the cluster IP of an exported Service. Clients may rely on any other.
+      // Ignore the cluster IP of a Service exported from a cluster, because Kubernetes assigned it.
+      // Report a cluster IP that was set by hand, because clients may rely on it.
       boolean isExported = object.node().at("metadata", "resourceVersion") != null;
       fields.consumeMatching(spec, isExported ? "clusterIPs?" : "clusterIPs=[None]");
       imported.listeners().forEach(listener -> markExposure(Service.of(object), listener.expose()));

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * {@code logs/<pod>.<container>[.previous].txt}. Only {@code objects.json} is required.
  */
 public record SavedAnswers(Path directory) implements ClusterQueries {
-  /** The subdirectory with the committed manifests. */
   public static final String COMMITTED = "committed";
 
   /**

@@ -100,7 +100,6 @@ final class PageNames {
     return cluster.node(pod(number)).map(KafkaNode::workload).orElse(first);
   }
 
-  /** Returns the Kafka node id of a pod. */
   String nodeId(int number) {
     return cluster.nodeId(pod(number)).map(String::valueOf).orElse("NODE_ID");
   }

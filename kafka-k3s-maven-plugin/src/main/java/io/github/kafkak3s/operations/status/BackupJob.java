@@ -20,7 +20,6 @@ import java.util.stream.Stream;
  */
 record BackupJob(
     K8sObject object, String command, CompletableFuture<Map<String, String>> reportQuery) {
-  /** The label of the pods that run {@code backup.jar}. */
   static final String LABEL = "kafka-k3s/backup";
 
   /**

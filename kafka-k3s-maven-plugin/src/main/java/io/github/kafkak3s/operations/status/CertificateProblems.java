@@ -18,7 +18,6 @@ record CertificateProblems(StatusContext context) {
   /** The suffix of a help message for pods that reload their certificates. */
   static final String NO_RESTART_HINT = ": the pods use it within two minutes, without a restart";
 
-  /** The id of the lint rule for expiring certificates. */
   static final String EXPIRY_RULE = "KK5020";
 
   /** The id of the lint rule for certificates and keys that Kafka cannot read. */

@@ -19,8 +19,8 @@ record ClientProblems(StatusContext context) {
   private static final Duration LOOKBACK = Duration.ofMinutes(10);
 
   /**
-   * Matches a broker's log message about a wrong password. As in {@code DENIED}, group 1 is the
-   * client address.
+   * Matches a broker's log message about a wrong password. In this pattern and the next, group 1 is
+   * the client address.
    */
   private static final Pattern PASSWORD = Pattern.compile("Failed authentication with"
       + " [^/ ]*/(\\S+) .*\\((Authentication failed.*(?:credentials|password).*)\\) \\(");

@@ -149,7 +149,6 @@ public record CommittedManifests(ManifestModel bundle) {
         .findFirst();
   }
 
-  /** Returns whether a pod runs Kafka. */
   public boolean hasNode(String pod) {
     return node(pod).isPresent();
   }

@@ -27,8 +27,8 @@ record DriftProblems(StatusContext context, Differences differences) {
             && !each.field().equals(POLICY))
         .filter(each -> isMounted(each.name()))
         .toList();
-    // Attribute wrong-setting problems to the drift. Their own advice, to correct the committed
-    // manifests, does not help while the cluster runs different manifests.
+    // Attribute problems with wrong settings to the drift. Their usual advice is to correct the
+    // committed manifests, which does not help while the cluster runs different manifests.
 
     List<Problem> victims =
         failing.stream().filter(each -> each.has(Trait.WRONG_SETTING)).toList();

@@ -152,7 +152,6 @@ final class FailureLog {
     return lines.stream().filter(filter).findFirst().map(lines::indexOf);
   }
 
-  /** Returns the message of the root cause exception. */
   Optional<String> rootCause() {
     List<String> thrown =
         lines.stream().filter(line -> EXCEPTION_LINE.matcher(line).matches()).toList();
@@ -245,7 +244,6 @@ final class FailureLog {
     return lines.contains(line);
   }
 
-  /** Returns whether Kafka has started. */
   boolean hasStarted() {
     return startLine().isPresent();
   }

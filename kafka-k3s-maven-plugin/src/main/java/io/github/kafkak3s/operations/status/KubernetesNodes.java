@@ -33,7 +33,6 @@ record KubernetesNodes(LiveObjects objects) {
         .isPresent();
   }
 
-  /** Returns whether a Kubernetes node is not ready but its kubelet is still reporting. */
   boolean isReporting(String name) {
     return readyCondition(name)
         .filter(each -> each.textAt("status").equals("False"))
@@ -57,7 +56,7 @@ record KubernetesNodes(LiveObjects objects) {
         node -> node.node().textAt("spec", "unschedulable").equals("true"));
   }
 
-  /** Returns the Kubernetes nodes that have a condition such as {@code DiskPressure}. */
+  /** Returns the Kubernetes nodes that have the given condition, such as {@code DiskPressure}. */
   List<String> nodesWithCondition(String pressure) {
     return namesOfMatchingNodes(node -> PodState.isConditionTrue(node, pressure));
   }

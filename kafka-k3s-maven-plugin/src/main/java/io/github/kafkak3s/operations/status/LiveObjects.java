@@ -74,7 +74,6 @@ final class LiveObjects {
     return objects;
   }
 
-  /** Returns the timestamps of all events. */
   Stream<Instant> eventTimes() {
     return events.values().stream()
         .flatMap(List::stream)

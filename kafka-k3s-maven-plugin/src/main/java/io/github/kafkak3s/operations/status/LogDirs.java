@@ -26,8 +26,8 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
    */
   record Disk(long total, long free, Map<String, Long> replicas) {
     /**
-     * Returns how many bytes may be moved to this disk. Like {@code provision.Disks}, this method
-     * allows at most half of the free space to be used, and keeps 10% of the disk free.
+     * Returns how many bytes may be moved to this disk. Like the provisioner, this method allows at
+     * most half of the free space to be used, and keeps 10% of the disk free.
      */
     long usableBytes() {
       return total == 0 ? Long.MAX_VALUE : Math.max(0, Math.min(free / 2, free - total / 10));
@@ -73,7 +73,6 @@ record LogDirs(Map<Integer, List<Disk>> disks) {
     return disks.getOrDefault(broker, List.of()).stream();
   }
 
-  /** Returns the size of a partition's largest replica. */
   long size(Partition partition) {
     return partition.replicas().stream()
         .mapToLong(id -> size(partition, id))

@@ -67,8 +67,8 @@ final class Moves {
     if (copies < missing) {
       markBlocked(Obstacle.TOO_FEW_BROKERS, partition);
     }
-    // Check free disk space only while no reassignment is running, because a finished reassignment
-    // frees space.
+    // Check free disk space only while no reassignment is running, because a running reassignment
+    // frees space when it finishes.
     if (copies > 0 && !isRunning && !hasRoom(partition, kept, candidates)) {
       markBlocked(Obstacle.NO_ROOM, partition);
     } else if (partition.isMoving()

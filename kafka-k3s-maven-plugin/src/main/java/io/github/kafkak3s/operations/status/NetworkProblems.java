@@ -89,7 +89,6 @@ record NetworkProblems(StatusContext context) {
     return new PolicyView(ManifestModel.of(set, LintContext.NONE, new OptionCatalogues()));
   }
 
-  /** Reports NetworkPolicies that block clients. */
   List<Problem> blockedClients() {
     List<Service> services =
         services().filter(each -> !each.isHeadless() && !each.isExternal()).toList();
@@ -208,7 +207,7 @@ record NetworkProblems(StatusContext context) {
     });
   }
 
-  /** Returns the committed Services that select Kafka pods. */
+  /** Returns the committed Services whose selector matches a Kafka pod. */
   private Stream<Service> services() {
     ManifestModel bundle = context.committed().bundle();
     return bundle.kafkaWorkloads().stream()

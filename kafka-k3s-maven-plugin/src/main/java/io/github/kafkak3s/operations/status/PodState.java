@@ -122,7 +122,7 @@ record PodState(K8sObject object, List<ContainerState> containers) {
     return isDeleted(object);
   }
 
-  /** Returns whether an object is Terminating. */
+  /** Returns whether an object is Terminating, that is, has a deletion timestamp. */
   static boolean isDeleted(K8sObject object) {
     return !object.node().textAt("metadata", "deletionTimestamp").isEmpty();
   }

@@ -43,7 +43,6 @@ final class Problems {
         .toList();
   }
 
-  /** Returns whether any problem refers to the given rule id. */
   boolean hasRule(String id) {
     return !id.isEmpty() && found.stream().anyMatch(each -> each.rule().equals(id));
   }

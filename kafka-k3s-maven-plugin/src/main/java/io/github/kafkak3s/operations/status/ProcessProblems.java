@@ -201,7 +201,6 @@ record ProcessProblems(StatusContext context) {
         : Causes.of(context, "failing probe").withEvidence(probe);
   }
 
-  /** Returns whether a probe timed out. */
   static boolean isProbeTimeout(Event probe) {
     return PROBE_TIMEOUT.matcher(probe.message()).find();
   }

@@ -109,8 +109,8 @@ public final class Rollout {
   }
 
   /**
-   * Queries the rollout state. Tolerates failures after the first query, because the API server may
-   * be restarting.
+   * Returns the pods and workloads that are not rolled out yet. Tolerates failures after the first
+   * query, because the API server may be restarting.
    */
   private List<String> listPendingResources(boolean isFirst) throws ClusterUnreachableException {
     try {
@@ -158,8 +158,9 @@ public final class Rollout {
     KafkaState state = kafka.get();
     Moves moves = new Moves(committed, state);
     if (!state.topics().isKnown()) {
-      // If Kafka is slow or has no leader, keep waiting. Otherwise Kafka may never be queryable,
-      // for example without the pods/exec permission, so wait only if a broker is being drained.
+      // Keep waiting if Kafka is slow or has no leader. Other query failures, such as a missing
+      // pods/exec permission, may be permanent, so in those cases wait only if a broker is
+      // draining.
       boolean isNeeded =
           state.isSlow() || state.isLeaderless() || !moves.declared().draining().isEmpty();
       return isNeeded ? Optional.of("Kafka to list its partitions") : Optional.empty();

@@ -57,7 +57,6 @@ record StaleRevisions(StatusContext context) {
         : problem.withHelp(problem.help() + ". If the new revision removes the cause, " + delete);
   }
 
-  /** Reports rolling updates that are in progress. */
   List<Problem> diagnoseUpdatesInProgress() {
     return context.live().ofKind("StatefulSet").stream()
         .map(new PodDeletion(context)::outdatedPods)

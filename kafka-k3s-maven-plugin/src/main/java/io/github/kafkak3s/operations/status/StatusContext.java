@@ -192,7 +192,6 @@ record StatusContext(
     return dns.diagnoseDns(nodes, kafka(), this::placeholderValue);
   }
 
-  /** Returns the pods that run Kafka. */
   List<PodState> pods() {
     return committed.selectKafkaPods(live.pods());
   }
@@ -308,7 +307,6 @@ record StatusContext(
     return isOlderThan(Times.of(pod.object(), "metadata", "deletionTimestamp"), 1);
   }
 
-  /** Returns the last failed probe of a pod. */
   Optional<Event> lastProbe(PodState pod) {
     return live.findLatestEvent(pod.object(), "Unhealthy");
   }

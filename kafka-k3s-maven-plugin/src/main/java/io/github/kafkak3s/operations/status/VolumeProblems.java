@@ -29,7 +29,6 @@ record VolumeProblems(StatusContext context) {
     return phase.equals("Pending") ? pending(claim) : Optional.empty();
   }
 
-  /** Returns the problem of a pod whose PVC was deleted. */
   Problem diagnoseDeletedPvc(PodState pod) {
     return Causes.of(context, "deleted claim", new PodDeletion(context).diskReplacementAdvice(pod));
   }

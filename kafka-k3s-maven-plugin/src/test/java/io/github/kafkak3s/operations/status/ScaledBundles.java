@@ -66,7 +66,7 @@ final class ScaledBundles {
     return SOURCES.containsKey(name);
   }
 
-  /** Returns the directory with the manifests of a bundle. */
+  /** Compiles a bundle and returns the directory that contains its manifests. */
   static Path deploy(String name) throws IOException {
     Source source = SOURCES.get(name);
     Path project =
